@@ -1,5 +1,44 @@
 package io.entrain.cli;
 
+import io.entrain.cli.cluster.AccessCommand;
+import io.entrain.cli.cluster.CertsCommand;
+import io.entrain.cli.cluster.ClientCommand;
+import io.entrain.cli.cluster.DirectoryCommands;
+import io.entrain.cli.cluster.FetchCommand;
+import io.entrain.cli.cluster.LinkCommand;
+import io.entrain.cli.cluster.NodeCommand;
+import io.entrain.cli.cluster.NodesCommand;
+import io.entrain.cli.cluster.OperationCommand;
+import io.entrain.cli.cluster.PriorityCommand;
+import io.entrain.cli.cluster.ShowCommands;
+import io.entrain.cli.cluster.SubmitCommand;
+import io.entrain.cli.command.AnalyseCommand;
+import io.entrain.cli.command.CompareCommand;
+import io.entrain.cli.command.ConvertCommand;
+import io.entrain.cli.command.CrossValidateCommand;
+import io.entrain.cli.command.DevicesCommand;
+import io.entrain.cli.command.ExampleCommand;
+import io.entrain.cli.command.ExportCommand;
+import io.entrain.cli.command.FitCommand;
+import io.entrain.cli.command.ImportCommand;
+import io.entrain.cli.command.InitCommand;
+import io.entrain.cli.command.InspectCommand;
+import io.entrain.cli.command.PageCommand;
+import io.entrain.cli.command.ParamCommand;
+import io.entrain.cli.command.PerturbCommand;
+import io.entrain.cli.command.PlanCommand;
+import io.entrain.cli.command.PlotCommand;
+import io.entrain.cli.command.QuickstartCommand;
+import io.entrain.cli.command.ReportCommand;
+import io.entrain.cli.command.ResultsCommand;
+import io.entrain.cli.command.ShellCommand;
+import io.entrain.cli.command.SweepCommand;
+import io.entrain.cli.command.TestCommand;
+import io.entrain.cli.command.TrainCommand;
+import io.entrain.cli.command.VerifyCommand;
+import io.entrain.cli.option.BaseCommand;
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.Logging;
 import io.entrain.provenance.Release;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +75,7 @@ import picocli.CommandLine.Spec;
       "Options:       entrain COMMAND --help",
       "All commands:  entrain help all"
     })
-final class EntrainCommand implements Runnable {
+final class EntrainCommand implements Runnable, BaseCommand.Root {
   /** All commands, in the order in which users need them. The first group is the main path. */
   private static final List<Group> GROUPS =
       List.of(
@@ -121,7 +160,7 @@ final class EntrainCommand implements Runnable {
   private static void complete(CommandSpec command) {
     command.mixinStandardHelpOptions(true).versionProvider(new Version());
     UsageMessageSpec help = command.usageMessage();
-    help.exitCodeListHeading("%nExit codes:%n").exitCodeList(ExitCode.of(command));
+    help.exitCodeListHeading("%nExit codes:%n").exitCodeList(ExitCode.of(command, command.userObject() instanceof ClientCommand));
     if (help.footerHeading().isEmpty()) {
       help.footerHeading("%nExample:%n");
     }
@@ -163,7 +202,8 @@ final class EntrainCommand implements Runnable {
     return table;
   }
 
-  Map<String, String> environment() {
+  @Override
+  public Map<String, String> environment() {
     return environment;
   }
 

@@ -1,5 +1,7 @@
 package io.entrain.cli;
 
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.Screen;
 import io.entrain.client.ControlException;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.security.PathRefusedException;

@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.cli.cluster.SubmitOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.entrain.cli;
 
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.TerminationSignals;
+import io.entrain.cli.output.VisibleWriter;
 import io.entrain.simulation.KernelWarmUp;
 import java.io.File;
 import java.io.FileDescriptor;

@@ -1,6 +1,6 @@
 package io.entrain.cli;
 
-import io.entrain.files.SafeText;
+import io.entrain.cli.output.InspectOutput;
 import io.entrain.job.ImportJob;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,10 +51,6 @@ final class OriginalUsage {
         .filter(error::contains)
         .flatMap(name -> ImportJob.sourceAt(Path.of(name)).stream())
         .findFirst()
-        .map(directory -> directory + ": is a directory of TrainSpikingNet.jl; import it first: " + importCommand(directory));
-  }
-
-  static String importCommand(Path directory) {
-    return Screen.program() + " import " + SafeText.shellWord(directory) + " my-data";
+        .map(directory -> directory + ": is a directory of TrainSpikingNet.jl; import it first: " + InspectOutput.importCommand(directory));
   }
 }

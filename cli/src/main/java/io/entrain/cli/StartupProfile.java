@@ -1,6 +1,7 @@
 package io.entrain.cli;
 
 import com.sun.net.httpserver.HttpServer;
+import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.security.AccessToken;
 import java.io.IOException;
 import java.io.OutputStream;

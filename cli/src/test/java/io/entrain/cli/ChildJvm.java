@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.cli.output.Screen;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;

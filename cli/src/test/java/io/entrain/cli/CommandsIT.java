@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.RunText;
 import io.entrain.files.RunLock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.entrain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.config.ConfigException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
 import java.nio.file.InvalidPathException;
 import org.junit.jupiter.api.Test;
 

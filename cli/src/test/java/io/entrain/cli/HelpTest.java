@@ -2,6 +2,8 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.Screen;
 import io.entrain.job.OptionNames;
 import java.io.IOException;
 import java.util.List;
@@ -103,7 +105,7 @@ class HelpTest {
     try (ChildJvm help = new ChildJvm(List.of("-Xlog:class+load"), "--help")) {
       List<String> lines = help.rest();
       assertThat(help.exitCode()).isZero();
-      assertThat(lines).anyMatch(line -> line.contains(" io.entrain.cli.TrainCommand "));
+      assertThat(lines).anyMatch(line -> line.contains(" io.entrain.cli.command.TrainCommand "));
       assertThat(lines)
           .noneMatch(
               line -> line.contains(" io.entrain.")

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.files.Directories;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;

@@ -17,6 +17,7 @@ import io.entrain.SweepEntry;
 import io.entrain.SweepOptions;
 import io.entrain.TestOptions;
 import io.entrain.TrainOptions;
+import io.entrain.cli.output.ExitCode;
 import io.entrain.files.Json;
 import io.entrain.files.Sha256;
 import io.entrain.job.Warning;

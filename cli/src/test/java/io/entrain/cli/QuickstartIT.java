@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.job.NewParameterFile;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.entrain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.client.ClusterClient;
 import io.entrain.client.ClusterRun;
 import io.entrain.client.Submission;

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.transfer.CheckpointHistory;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.files.Directories;

@@ -84,7 +84,7 @@ final class ArchitectureTest {
   /** The packages that compute, store or show means over neurons. */
   private static final String[] RESULTS = {
     "io.entrain.metrics", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.analysis", "io.entrain.verdict",
-    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.plot", "io.entrain.cli"
+    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.plot", "io.entrain.cli.."
   };
 
   /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */
@@ -156,14 +156,14 @@ final class ArchitectureTest {
           .should().dependOnClassesThat(resideInAPackage("io.entrain..").and(resideInAPackage("io.entrain.gpu.driver").negate()));
 
   @ArchTest
-  static final ArchRule shouldParseCommandLinesInOnePackage =
-      noClasses().that().resideOutsideOfPackage("io.entrain.cli")
+  static final ArchRule shouldParseCommandLinesOnlyInTheCommands =
+      noClasses().that().resideOutsideOfPackage("io.entrain.cli..")
           .should().dependOnClassesThat().resideInAnyPackage("picocli..", "me.tongfei..", "sun.misc..");
 
   /** Whatever computes begins with a file, or with a network or recording that was read from one. */
   @ArchTest
   static final ArchRule shouldLetCommandsComputeOnlyThroughJobs =
-      noClasses().that(resideInAPackage("io.entrain.cli").and(nameMatching(WITHOUT_JOBS).negate()))
+      noClasses().that(resideInAPackage("io.entrain.cli..").and(nameMatching(WITHOUT_JOBS).negate()))
           .should().accessTargetWhere(computation());
 
   @ArchTest

@@ -1,0 +1,67 @@
+package io.entrain.cli.command;
+
+import io.entrain.cli.option.BaseCommand;
+import io.entrain.cli.option.OptionConverters;
+import io.entrain.cli.option.SharedOptions;
+import io.entrain.cli.output.ExitCode;
+import io.entrain.config.ConfigException;
+import io.entrain.metrics.TestResultsFile;
+import io.entrain.plot.DirectoryFigures;
+import io.entrain.plot.Format;
+import io.entrain.provenance.StoredResult;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Draws figures from saved results. */
+@Command(
+    name = "plot",
+    description = {
+      "Draw figures of test trials, the learning curve and measured resources.",
+      "For those of a comparison or a perturbation, repeat its command with --format."
+    },
+    footer = "  entrain plot my-data/test.h5 -i 1,5,9,13 --format svg")
+public final class PlotCommand extends BaseCommand {
+  @Mixin
+  private SharedOptions.Figures figures;
+
+  @Parameters(paramLabel = "DIR/test.h5", description = "Results of 'entrain test', or the data directory that contains them.")
+  private Path file;
+
+  @Option(
+      names = {"-i", "--neurons"},
+      paramLabel = "I",
+      converter = OptionConverters.Neurons.Converter.class,
+      description = "Neurons to draw, counted from 1; they must have been tested (default: those that the test has chosen).")
+  private OptionConverters.@Nullable Neurons neurons;
+
+  @Override
+  public Integer call() {
+    Format format = Format.parse(figures.name());
+    PrintWriter out = out();
+    boolean whole = Files.isDirectory(file);
+    Path results = whole ? file.resolve(TestResultsFile.NAME) : file;
+    Path directory = whole ? file : file.resolveSibling("");
+    if (!whole && !Files.exists(results)) {
+      throw missing(results);
+    }
+    DirectoryFigures.lastTest(directory, results).map(StoredResult::message).filter(message -> !message.isEmpty())
+        .ifPresent(screen()::notice);
+    List<Path> written = DirectoryFigures.draw(directory, results, format, OptionConverters.Neurons.indices(neurons));
+    if (written.isEmpty()) {
+      throw missing(results);
+    }
+    written.forEach(path -> out.println("wrote " + path));
+    return ExitCode.OK;
+  }
+
+  private static ConfigException missing(Path results) {
+    return new ConfigException(results + ": there is no such file; 'entrain test' creates it");
+  }
+}

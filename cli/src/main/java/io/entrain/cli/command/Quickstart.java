@@ -1,0 +1,105 @@
+package io.entrain.cli.command;
+
+import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.FitOutput;
+import io.entrain.cli.output.Screen;
+import io.entrain.cli.output.TestOutput;
+import io.entrain.cli.output.TrainOutput;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.conversion.ExampleSession;
+import io.entrain.files.SafeText;
+import io.entrain.fit.FitSpec;
+import io.entrain.job.Examples;
+import io.entrain.job.InitJob;
+import io.entrain.job.JobContext;
+import io.entrain.job.TestJob;
+import io.entrain.job.TrainJob;
+import io.entrain.job.fit.FitJob;
+import io.entrain.job.fit.ReportJob;
+import io.entrain.plot.DirectoryFigures;
+import io.entrain.plot.Format;
+import io.entrain.provenance.InitSources;
+import io.entrain.training.TrainOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The jobs of the two quickstarts, one after the other, and what to do next. Their methods return the exit code. */
+record Quickstart(Path directory, @Nullable Integer threads, Format format, Screen screen) {
+  private static final int TEST_TRIALS = 40;
+
+  /** Everybody gets the same numbers. */
+  private static final long SEED = 1;
+
+  /** Trains, tests and draws the example network, or continues from its last checkpoint. */
+  int trainNetwork(int loops) {
+    int trained = Examples.prepareNetwork(directory);
+    screen.keepDetailsIn(directory.resolve("quickstart.log"));
+    screen.text(
+        "Example: each of 1000 spiking neurons learns to follow a sinusoidal current with its own phase. A loop is one training trial; "
+            + "the correlation of currents and targets should rise towards 1. For an example with a recording, add --recording.");
+    screen.line("Parameters: " + directory.resolve(ConfigLoader.FILE_NAME));
+    try (TrainOutput console = new TrainOutput(screen, null)) {
+      JobContext context = console.context(threads);
+      if (trained == 0) {
+        console.printResult(InitJob.run(InitJob.Request.of(directory, InitSources.GENERATED), context));
+      } else {
+        screen.line("Found a checkpoint of loop " + trained + ".");
+      }
+      TrainJob.Request request = new TrainJob.Request(directory, TrainOptions.ofLoops(loops), true);
+      if (trained < loops && console.print(TrainJob.run(request, context), 1) != ExitCode.OK) {
+        return ExitCode.INTERRUPTED;
+      }
+    }
+    try (TestOutput console = new TestOutput(screen)) {
+      TestJob.Result test = TestJob.run(new TestJob.Request(directory, TEST_TRIALS, null, null, null), console.context(threads));
+      console.print(test);
+      screen.line("Figures:");
+      Map<Boolean, List<Path>> files = DirectoryFigures.drawTestAndCurve(test.results(), directory, format).stream()
+          .collect(Collectors.partitioningBy(file -> file.toString().endsWith(".csv")));
+      files.getOrDefault(false, List.of()).forEach(file -> screen.line("  " + file));
+      screen.detail("Their data:");
+      files.getOrDefault(true, List.of()).forEach(file -> screen.detail("  " + file));
+    }
+    screen.line("Next steps:");
+    screen.line("  " + Screen.program() + " train " + SafeText.shellWord(directory) + " -n 50 -r latest     train this network longer");
+    screen.line("  " + Screen.program() + " param " + SafeText.shellWord(directory) + "                     show its parameters");
+    screen.line("  " + Screen.program() + " init my-data                         start your own experiment");
+    return ExitCode.OK;
+  }
+
+  /**
+   * Writes a synthetic recording, fits a network to it, and writes the report.
+   *
+   * @param loops null: the default of {@code fit}
+   * @param command what the user has typed, which also continues an interrupted fit
+   */
+  int fitRecording(@Nullable Integer loops, String command) {
+    Path session = directory.resolve("session.h5");
+    Path network = directory.resolve("network");
+    boolean hasAreas = Examples.prepareRecording(session);
+    screen.line("Example: a synthetic recording, " + session);
+    Long seed = Files.exists(network.resolve(ParameterSnapshot.FILE_NAME)) ? null : SEED; // earlier releases have drawn another one
+    FitJob.Request request = new FitJob.Request(network, session, FitSpec.DEFAULT.withLoops(loops).withSeed(seed));
+    try (FitOutput console = new FitOutput(screen, command, network, format)) {
+      FitJob.Result result = FitJob.run(request, console.context(threads));
+      console.print(result);
+      if (result.evaluation().isEmpty()) {
+        return ExitCode.INTERRUPTED;
+      }
+      screen.line("Report  " + ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file());
+      screen.line("");
+      if (hasAreas) {
+        screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
+        console.printSilenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());
+      }
+    }
+    screen.line("For your own recording, begin with what Entrain reads from it:");
+    screen.line("  " + Screen.program() + " inspect MY-RECORDING");
+    return ExitCode.OK;
+  }
+}

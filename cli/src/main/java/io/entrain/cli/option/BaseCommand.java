@@ -1,0 +1,43 @@
+package io.entrain.cli.option;
+
+import io.entrain.cli.output.Screen;
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command. Its options and arguments are fields; {@link #call} returns its exit code. */
+public abstract class BaseCommand implements Callable<Integer> {
+  /** The command {@code entrain}, as its subcommands see it. */
+  public interface Root {
+    /** The environment variables. */
+    Map<String, String> environment();
+  }
+
+  @Spec
+  private CommandSpec spec;
+
+  /** The command as the user has called it. */
+  public final CommandSpec spec() {
+    return spec;
+  }
+
+  public final PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  public final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  /** Standard output and error of a long-running command. */
+  public final Screen screen() {
+    return Screen.of(out(), err());
+  }
+
+  /** The same; {@code json}: whether the user wants JSON. */
+  public final Screen screen(boolean json) {
+    return Screen.of(json, out(), err());
+  }
+}

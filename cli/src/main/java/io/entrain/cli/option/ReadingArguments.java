@@ -1,0 +1,121 @@
+package io.entrain.cli.option;
+
+import io.entrain.job.convert.ReadingHints;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options for what the files of a recording do not say. */
+public final class ReadingArguments {
+  @Option(names = "--time-unit", paramLabel = "U", description = "Unit of the times of spikes and trials: s, ms or us (default: s).")
+  @Nullable
+  String timeUnit;
+
+  @Option(
+      names = "--event-time-unit",
+      paramLabel = "U",
+      description = "Unit of the times of trials, if it is another one: s, ms, or the rate of samples, such as 30000Hz.")
+  @Nullable
+  String eventTimeUnit;
+
+  @Option(
+      names = "--clock-offset",
+      paramLabel = "T",
+      converter = OptionConverters.Seconds.class,
+      description = "Time that is added to spike times to put them on the clock of the trials, such as -1.5s.")
+  @Nullable
+  Double clockOffset;
+
+  @Option(
+      names = "--keep-silence",
+      description = "All silence is real. Without this, a long one that must be a gap counts as time in which units were not observed.")
+  boolean keepSilence;
+
+  @Option(names = "--drop-silence", description = "Long silences count as gaps even if they recur or go with a condition.")
+  boolean dropSilence;
+
+  @Option(
+      names = "--sampling-rate", paramLabel = "HZ",
+      description = "Spike times are numbers of samples at this rate. For calcium imaging: the frame rate.")
+  @Nullable
+  Double samplingRate;
+
+  @Option(
+      names = "--source-bin",
+      paramLabel = "T",
+      converter = OptionConverters.Seconds.class,
+      description = "Length of the bins of activity that is already binned.")
+  @Nullable
+  Double bin;
+
+  @Option(
+      names = "--values", paramLabel = "V",
+      description = "What the bins contain: counts, rates (in Hz) or deconvolved (traces computed from calcium imaging).")
+  @Nullable
+  String values;
+
+  @Option(
+      names = "--mean-rate",
+      paramLabel = "HZ",
+      description = "Mean firing rate of a cell, to which each deconvolved trace is scaled, because these traces have no unit.")
+  @Nullable
+  Double meanRate;
+
+  @Option(
+      names = "--dataset", paramLabel = "NAME",
+      description = "Array with the activity, group with one of several recordings, or table of units in an NWB file. Of a table: its "
+          + "sheet, or the columns with the activity, such as count or Neuron* (default: found by name).")
+  @Nullable
+  String dataset;
+
+  @Option(
+      names = "--axes",
+      paramLabel = "A",
+      description = "Axes of binned activity in order, such as unit,time (default: trial,time,unit). Of a cell array of spike times: "
+          + "unit,trial, trial,unit, or unit,unit for channels and their units.")
+  @Nullable
+  String axes;
+
+  @Option(
+      names = "--first-number",
+      paramLabel = "0|1",
+      description = "Whether the numbers of units and trials count from 0 or from 1 (default: found by their values).")
+  @Nullable
+  Integer firstNumber;
+
+  @Option(
+      names = "--unit-id",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
+      split = ",",
+      description = "Columns or arrays that together name the unit of a spike or bin, such as tetrode,cluster, or none for a "
+          + "single neuron (default: found in the file).")
+  List<String> unitId = List.of();
+
+  @Option(
+      names = "--trial-id",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
+      split = ",",
+      description = "Columns or arrays that together name the trial of a spike or bin, such as block,trial (default: found in the file).")
+  List<String> trialId = List.of();
+
+  @Option(
+      names = "--session-id",
+      paramLabel = "COLUMNS",
+      hideParamSyntax = true,
+      split = ",",
+      description = "Columns that together name a session, such as animal,day; or none (default: session, or found in the data).")
+  List<String> sessionId = List.of();
+
+  /** This is a nested class because picocli loads the return types of all methods, and printing the help must not load the jobs. */
+  public static final class Hints {
+    private Hints() {}
+
+    public static ReadingHints of(ReadingArguments given) {
+      return new ReadingHints(
+          given.timeUnit, given.samplingRate, given.bin, given.values, given.meanRate, given.dataset, given.axes, given.firstNumber,
+          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.unitId, given.trialId, given.sessionId);
+    }
+  }
+}

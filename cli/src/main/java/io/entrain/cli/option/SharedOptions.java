@@ -1,0 +1,234 @@
+package io.entrain.cli.option;
+
+import io.entrain.cli.output.Screen;
+import io.entrain.cluster.run.RunOptions;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.training.NetworkTrainer;
+import io.entrain.training.TrainOptions;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options that several commands have in common. */
+public final class SharedOptions {
+  /** For the help of options that name a checkpoint. */
+  public static final String DEFAULT_CHECKPOINT =
+      "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
+
+  private SharedOptions() {}
+
+  /**
+   * The options of a run.
+   *
+   * @param initTasks number of tasks for which the nodes initialise the data directory if necessary; 0: it must be initialised already
+   */
+  public static RunOptions runOptions(Training given, int initTasks) {
+    if (given.until != null && (given.loops != null || given.restore != null)) {
+      throw new ConfigException(
+          "--until %d: cannot be combined with --nloops or --restore, because training continues from the latest checkpoint up to this loop"
+              .formatted(given.until));
+    }
+    return new RunOptions(trainOptions(given), initTasks, given.until != null);
+  }
+
+  private static TrainOptions trainOptions(Training given) {
+    return new TrainOptions(
+        given.until != null ? given.until : given.loops != null ? given.loops : 1,
+        given.correlationInterval,
+        given.saveBest,
+        OptionConverters.Checkpoint.point(given.restore),
+        given.checkpointEvery,
+        given.checkpointLoops,
+        TrainOptions.ValidationInterval.of(given.validateEvery, given.validateTrials),
+        TrainOptions.Patience.of(given.patience, given.minLoops, given.minGain));
+  }
+
+  public static final class Threads {
+    @Option(
+        names = {"-t", "--threads"},
+        paramLabel = "N",
+        converter = OptionConverters.Positive.class,
+        description = "Number of compute threads (default: one per processor, fewer for a small network). Does not change results.")
+    private @Nullable Integer threads;
+
+    /** Null if the option is not given. */
+    @Nullable
+    public Integer given() {
+      return threads;
+    }
+
+    /** Number of threads for independent pieces of work. */
+    public int count() {
+      return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+    }
+
+    /** Number of threads for simulating one network of this size in lockstep. */
+    public int count(int neurons) {
+      return threads == null ? NetworkTrainer.usefulThreads(neurons) : threads;
+    }
+  }
+
+  /** The option for parameters besides those in {@code entrain.conf}. */
+  public static final class Settings {
+    private static final String SET = "--set";
+
+    @Option(
+        names = SET,
+        paramLabel = "KEY=VALUE",
+        description = "Set a parameter, as a last line of entrain.conf would do it: --set \"K = 100\". Can be repeated.")
+    private List<String> lines = List.of();
+
+    public GivenSettings given() {
+      return new GivenSettings(SET, lines);
+    }
+  }
+
+  /** The option for results that programs can read. */
+  public static class Output {
+    /** Format of standard output. */
+    enum Format {
+      TEXT,
+      JSON
+    }
+
+    @Option(
+        names = {"-o", "--output"},
+        paramLabel = "FORMAT",
+        defaultValue = "text",
+        description = "Output format: text or json, with one object a line (default: ${DEFAULT-VALUE}).")
+    private Format format;
+
+    public boolean json() {
+      return format == Format.JSON;
+    }
+
+    public Screen screen(PrintWriter out, PrintWriter err) {
+      return Screen.of(json(), out, err);
+    }
+  }
+
+  /** The options for output of commands that take long before they print anything. */
+  public static final class OutputWithProgress extends Output {
+    @Option(names = "--progress", description = "With --output json: also print objects with the field 'progress' from time to time.")
+    private boolean progress;
+
+    @Override
+    public Screen screen(PrintWriter out, PrintWriter err) {
+      return super.screen(out, err).withProgressAsJson(progress);
+    }
+  }
+
+  /** The option for the format of figures. It is a string, so that {@code --help} does not load the plotting classes. */
+  public static final class Figures {
+    @Option(
+        names = "--format",
+        paramLabel = "F",
+        defaultValue = "pdf",
+        description = "Format of figures: pdf, svg or png (default: ${DEFAULT-VALUE}).")
+    private String name;
+
+    public String name() {
+      return name;
+    }
+  }
+
+  /** Training options that {@code train} and {@code submit} have in common. */
+  public static final class Training {
+    @Option(
+        names = {"-n", "--nloops"},
+        paramLabel = "N",
+        converter = OptionConverters.Positive.class,
+        description = "Number of loops to train (default: 1).")
+    private @Nullable Integer loops;
+
+    @Option(
+        names = "--until",
+        paramLabel = "L",
+        converter = OptionConverters.Positive.class,
+        description = "Train up to loop L, from the latest checkpoint if there is one. The same command starts and continues a training, "
+            + "and does nothing when it is complete.")
+    private @Nullable Integer until;
+
+    @Option(
+        names = {"-c", "--correlation-interval"},
+        paramLabel = "C",
+        converter = OptionConverters.Positive.class,
+        defaultValue = "1",
+        description = "Measure the correlation in every C-th loop of each task (default: ${DEFAULT-VALUE}).")
+    private int correlationInterval;
+
+    @Option(
+        names = {"-s", "--save-best"},
+        description = "Also keep the checkpoint with the highest correlation (with several tasks: their mean). With --validate-every, the "
+            + "explained variance in validation trials counts.")
+    private boolean saveBest;
+
+    @Option(
+        names = {"-r", "--restore"},
+        paramLabel = "R",
+        converter = OptionConverters.Checkpoint.class,
+        description = "Continue from the checkpoint of loop R, 'best' or 'latest' (default: start with the initial weights).")
+    private @Nullable String restore;
+
+    @Option(
+        names = "--checkpoint-every",
+        paramLabel = "T",
+        defaultValue = TrainOptions.CHECKPOINT_MINUTES + "m",
+        converter = OptionConverters.Time.class,
+        description = "Time between checkpoints, such as 30s, 5m, 2h (default: ${DEFAULT-VALUE}).")
+    private Duration checkpointEvery;
+
+    @Option(
+        names = "--checkpoint-loops",
+        paramLabel = "C",
+        converter = OptionConverters.NotNegative.class,
+        defaultValue = "0",
+        description = "Also save a checkpoint every C loops (default: only by time).")
+    private int checkpointLoops;
+
+    @Option(
+        names = "--validate-every",
+        paramLabel = "C",
+        converter = OptionConverters.NotNegative.class,
+        defaultValue = "0",
+        description = "After every C-th loop, simulate with frozen weights and compare with the targets (default: never). Does not "
+            + "change what is learned.")
+    private int validateEvery;
+
+    @Option(
+        names = "--validate-trials",
+        paramLabel = "M",
+        converter = OptionConverters.Positive.class,
+        defaultValue = "" + TrainOptions.VALIDATION_TRIALS,
+        description = "Number of these trials, for each task (default: ${DEFAULT-VALUE}).")
+    private int validateTrials;
+
+    @Option(
+        names = "--patience",
+        paramLabel = "N",
+        converter = OptionConverters.NotNegative.class,
+        defaultValue = "0",
+        description = "End training when the network has not become better for N loops (default: train all loops), by the measure with "
+            + "which --save-best chooses.")
+    private int patience;
+
+    @Option(
+        names = "--min-loops",
+        paramLabel = "L",
+        converter = OptionConverters.NotNegative.class,
+        defaultValue = "0",
+        description = "With --patience: do not end before loop L.")
+    private int minLoops;
+
+    @Option(
+        names = "--min-gain",
+        paramLabel = "G",
+        defaultValue = "0",
+        description = "With --patience: the network has become better only if the measure has grown by more than G, such as 0.005 "
+            + "(default: any gain counts).")
+    private double minGain;
+  }
+}

@@ -1,0 +1,155 @@
+package io.entrain.cli.output;
+
+import io.entrain.comparison.FoldScore;
+import io.entrain.files.SafeText;
+import io.entrain.job.JobEvent;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.fit.CrossValidationJob;
+import io.entrain.job.fit.FitJob;
+import io.entrain.job.fit.PerturbFoldsJob;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.UnitAgreement;
+import io.entrain.verdict.ConnectivityCheck;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import io.entrain.verdict.Verdict;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
+public final class CrossValidationOutput extends JobConsole {
+  CrossValidationOutput(Screen screen) {
+    super(screen);
+  }
+
+  /** Runs and prints a cross-validation, and returns whether it is complete. {@code command}: what continues it. */
+  public static boolean run(CrossValidationJob.Request request, Screen screen, String command, Contexts contexts) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+      console.handleSignals(true);
+      CrossValidationJob.Result result = CrossValidationJob.run(request, contexts.of(console));
+      screen.result(result);
+      console.print(result, request.directory());
+      if (!result.complete()) {
+        screen.line("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
+      }
+      return result.complete();
+    }
+  }
+
+  /** Applies perturbations to all fits of a cross-validation, and prints their effects. */
+  static void perturb(PerturbJob.Request request, Screen screen, Contexts contexts) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+      console.print(PerturbFoldsJob.run(request, contexts.of(console)));
+    }
+  }
+
+  void print(PerturbFoldsJob.Result result) {
+    screen.result(result);
+    result.effects().forEach(group -> print(group, result.units().perturbation(group.perturbation())));
+    for (PerturbFoldsJob.Recoveries recovery : result.recovery()) {
+      LongSummaryStatistics percent = recovery.fits().stream().mapToLong(fit -> Math.round(100 * fit.mean())).summaryStatistics();
+      screen.text(
+          "Recovery after %s: the fits end with %d to %d %% of the usual difference between the conditions. No verdict covers this."
+              .formatted(result.units().perturbation(recovery.perturbation()), percent.getMin(), percent.getMax()));
+      screen.text(
+          "In the order of the fits: " + recovery.fits().stream()
+              .map(fit -> Math.round(100 * fit.mean()) + " \u00b1 " + Math.round(100 * fit.error())).collect(Collectors.joining(", "))
+              + " %.");
+      VerdictOutput.printDraws(recovery.draws(), screen);
+    }
+    for (UnitAgreement agreement : result.agreement()) {
+      screen.text(
+          String.format(
+              Locale.ROOT,
+              "Agreement after %s: the effects on %d single units correlate by r = %.2f between two fits (%.2f to %.2f). Agreement does "
+                  + "not support an effect, because all fits can share an error.",
+              result.units().perturbation(agreement.perturbation()), agreement.units(), agreement.correlation(), agreement.lowest(),
+              agreement.highest()));
+    }
+    screen.line("");
+    endStep();
+    result.files().forEach(file -> screen.line("Table   " + file));
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    switch (event) {
+      case CrossValidationJob.Started(FitJob.Started recording, int folds, int seeds) -> screen
+          .text("Recording: %s; %d folds%s".formatted(FitSummary.recording(recording), folds, seeds == 1 ? "" : ", " + seeds + " seeds"));
+      case CrossValidationJob.FitEnded(FoldScore score) -> screen.line("Fitted " + score.directory());
+      default -> super.report(event);
+    }
+  }
+
+  /** Prints the scores, if all fits are complete. */
+  void print(CrossValidationJob.Result result, Path directory) {
+    if (!result.complete()) {
+      return;
+    }
+    screen.line("");
+    screen.line("Noise-corrected R\u00b2 in the held-out trials");
+    TextTable table = new TextTable("FOLD", "SEED", "TRIALS", "NETWORK", "PSTH BASELINE", "CONNECTIVITY CHECK");
+    for (FoldScore fit : result.fits()) {
+      table.add(
+          String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.valueOf(fit.trials()), percent(fit.explained()),
+          percent(fit.baseline()), check(fit));
+    }
+    table.add("mean", "", "", percent(result.explained()), percent(result.baseline()), "");
+    table.lines().forEach(screen::line);
+    if (!Double.isNaN(result.difference().mean())) {
+      screen.text("Network minus baseline: " + percent(result.difference()) + ". Errors are standard errors over folds.");
+    }
+    if (!Double.isNaN(result.denoisedDifference().mean())) {
+      screen.text(
+          "Denoised baseline: %s. Network minus denoised baseline: %s; judge the networks by this."
+              .formatted(percent(result.denoisedBaseline()), percent(result.denoisedDifference())));
+    }
+    Optional.ofNullable(result.ablation()).ifPresent(mean -> FitSummary.print(mean, screen));
+    CompareOutput.printScores(result.stimulations(), screen);
+    screen.line("");
+    endStep();
+    result.files().forEach(file -> screen.line("Table   " + file));
+    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
+    if (result.fits().stream().allMatch(FoldScore::determined)) {
+      screen.line("Next, silence some neurons; each effect is given for each fold:");
+      screen.line("  " + Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%");
+    }
+  }
+
+  private static String check(FoldScore fit) {
+    if (!fit.checked()) {
+      return ConnectivityCheck.NOT_POSSIBLE.text();
+    }
+    return fit.determined() ? "passed" : "not passed";
+  }
+
+  private static String percent(double share) {
+    return Double.isNaN(share) ? "unknown" : String.format(Locale.ROOT, "%.1f %%", 100 * share);
+  }
+
+  private static String percent(Estimate share) {
+    return Double.isNaN(share.error())
+        ? percent(share.mean())
+        : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.mean(), 100 * share.error());
+  }
+
+  private void print(FoldEffects group, String perturbation) {
+    screen.line("");
+    screen.text("%s: effect on %s".formatted(perturbation, SafeText.printableWords(group.group())));
+    TextTable table = new TextTable("FOLD", "SEED", "RATE (Hz)", "CHANGE", "VERDICT");
+    for (FoldEffects.InFit fit : group.fits()) {
+      EffectVerdict effect = fit.effect();
+      table.add(
+          String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.format(Locale.ROOT, "%.2f", effect.rateHz()),
+          VerdictOutput.hz(effect.changeHz()), effect.verdictText() + ": " + effect.explanation());
+    }
+    long supported = group.fits().stream().filter(fit -> fit.effect().verdict() == Verdict.SUPPORTED).count();
+    table.add(
+        "mean", "", "", String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", group.changeHz().mean(), group.changeHz().error()),
+        Verdict.SUPPORTED.text() + " in " + supported + " of " + group.fits().size() + " fits");
+    table.lines().forEach(screen::line);
+  }
+}

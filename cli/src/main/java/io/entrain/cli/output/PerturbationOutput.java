@@ -1,0 +1,281 @@
+package io.entrain.cli.output;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.PopulationConfig;
+import io.entrain.config.WeightSign;
+import io.entrain.config.expression.ValueText;
+import io.entrain.files.SafeText;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.job.JobEvent;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Warning;
+import io.entrain.metrics.RecordedTrials;
+import io.entrain.metrics.RecordedUnits;
+import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.Effect;
+import io.entrain.perturbation.Effect.PeriodEffect;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationResults.NeuronSet;
+import io.entrain.perturbation.TaskEffects;
+import io.entrain.perturbation.TaskPosition;
+import io.entrain.perturbation.TimeBins;
+import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.plot.Format;
+import io.entrain.plot.PerturbationFigure;
+import io.entrain.verdict.Reason;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the effects of perturbations, and draws them. */
+public final class PerturbationOutput extends JobConsole {
+  private static final int MAX_NAMES = 8;
+
+  private static final String COLUMNS =
+      "Neurons that are silenced or driven are not counted. BEYOND 3 S.E. is the share of neurons whose own rate changes clearly, SHAM "
+          + "the share that seems to by chance. CONTROLS is that share if random sets are perturbed instead (--controls). A small "
+          + "change of many neurons shows only in CHANGE OF RATE. TARGETS are the currents that the network has learned; the "
+          + "correlation with them is that of single trials, and is low in a period in which they hardly change.";
+
+  private final Path directory;
+  private final @Nullable Format figures;
+
+  /** {@code figures}: their format; null: none are drawn. */
+  public PerturbationOutput(Screen screen, Path directory, @Nullable Format figures) {
+    super(screen);
+    this.directory = directory;
+    this.figures = figures;
+  }
+
+  /** The change that the options name; null if {@code file} has the perturbations. */
+  public static @Nullable Change change(Map<String, String> changes, @Nullable Path file) {
+    if (changes.size() + (file == null ? 0 : 1) > 1) {
+      String options = Change.KINDS.stream().map(kind -> "--" + kind).collect(Collectors.joining(", "));
+      throw new ConfigException(options + ", --perturbations: only one can be given; the file can contain several");
+    }
+    return Change.ofOption(changes);
+  }
+
+  @Override
+  public void report(JobEvent event) {
+    PerturbJob.Effect effect = (PerturbJob.Effect) event;
+    show(effect);
+    printFiles(effect.files().subList(1, effect.files().size()));
+    neurons(effect.results(), effect.config(), effect.neurons(), effect.recorded().isPresent()).ifPresent(screen::text);
+  }
+
+  /** Says how to read the tables. The warnings follow. */
+  public void printLegend() {
+    screen.text(COLUMNS);
+  }
+
+  /**
+   * Names the neurons that were silenced or driven, and the areas of the others; empty if there are none, or if they are feed-forward
+   * neurons. Their kind is left out if it is only a name, as in a network that has learned {@code recorded} trials with free signs.
+   */
+  private static Optional<String> neurons(
+      PerturbationResults results, ExperimentConfig config, AttributeTable attributes, boolean recorded) {
+    PopulationConfig population = config.population();
+    int allNeurons = RecordedUnits.of(config).allNeurons();
+    int[] neurons = results.perturbed().neurons();
+    if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= allNeurons) {
+      return Optional.empty();
+    }
+    List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
+    StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
+    text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
+    if ((!recorded && !FitMethod.of(config).hasHiddenPopulation()) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+      long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
+      text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
+    }
+    List<Integer> units = perturbed.stream().filter(neuron -> neuron < results.recordedNeurons()).toList();
+    if (attributes.has(TestResults.ID) && !units.isEmpty()) {
+      text.append("; your units ").append(SafeText.list(units, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
+    }
+    List<String> areas = IntStream.range(0, allNeurons).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
+        .mapToObj(neuron -> attributes.textOr(TestResults.AREA, neuron, "")).filter(area -> !area.isEmpty()).distinct().sorted().toList();
+    return Optional.of(text + (areas.isEmpty() ? "" : "; the others are in " + SafeText.list(areas, MAX_NAMES, area -> area)));
+  }
+
+  /** The time of a perturbation, counted from the event that the recorded trials are aligned to. */
+  private static String time(PerturbationResults results, Optional<RecordedTrials> recorded) {
+    TimeBins bins = results.bins();
+    boolean whole = results.choice().fromMs() == null && results.choice().toMs() == null;
+    return whole
+        ? ""
+        : recorded.map(
+            trials -> " (" + seconds(bins.edgeMs(bins.begin(Period.DURING)) + trials.startMs()) + " to "
+                + seconds(bins.edgeMs(bins.end(Period.DURING)) + trials.startMs()) + " s from " + trials.event() + ")")
+            .orElse("");
+  }
+
+  private static String seconds(double ms) {
+    return ValueText.plain(Math.rint(ms) / 1000);
+  }
+
+  private void show(PerturbJob.Effect effect) {
+    PerturbationResults results = effect.results();
+    Optional<RecordedTrials> recorded = effect.recorded();
+    Path file = effect.files().getFirst();
+    String network = results.checkpointLoop() == 0 ? "untrained network" : "network of loop " + results.checkpointLoop();
+    String time = time(results, recorded);
+    String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
+    if (screen.interactive() && !time.isEmpty()) {
+      screen.text(effect.title() + time + what);
+    } else {
+      screen.line(results.choice() + what + time);
+    }
+    for (int task = 0; task < results.tasks().size(); task++) {
+      TaskEffects effects = results.tasks().get(task);
+      screen.result(json(fields(effect, task), effect.warnings()));
+      List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
+      if (task < conditions.size() && !conditions.get(task).isEmpty()) {
+        screen.line("task #" + (task + 1) + ": " + conditions.get(task));
+      }
+      table(task, effects).lines().forEach(screen::line);
+      if (!Double.isNaN(effects.halfTimeMs())) {
+        screen.line(
+            "half of the effect is gone " + (Double.isInfinite(effects.halfTimeMs())
+                ? "only after the trial"
+                : String.format(Locale.ROOT, "after %.0f ms", effects.halfTimeMs())));
+      }
+      if (results.tasks().size() > 1) {
+        positions(task, effects.perturbation().position()).forEach(screen::line);
+      }
+      if (effects.perturbation().events() > 0) {
+        screen.line(
+            "not included: " + effects.perturbation().events() + " pairs with a population event, in which the rate changed by "
+                + hz(effects.perturbation().eventChangeHz()));
+      }
+    }
+    if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
+      VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
+      VerdictOutput.printWithinNoise(effect.verdicts(), screen);
+    }
+    VerdictOutput.printSessions(effect, screen);
+    VerdictOutput.printRecovery(effect, screen);
+    screen.line("wrote " + file);
+    if (figures != null) {
+      printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
+    }
+  }
+
+  static String changed(PerturbationResults results) {
+    if (results.choice().change() instanceof InputChange) {
+      return "other inputs";
+    }
+    NeuronSet neurons = results.perturbed();
+    int all = results.ratesHz().length;
+    long hidden = Arrays.stream(neurons.neurons()).filter(neuron -> neuron >= results.recordedNeurons() && neuron < all).count();
+    boolean mixed = hidden > 0 && hidden < neurons.neurons().length;
+    double rateHz = neurons.rateHz();
+    return results.synapses() > 0
+        ? results.synapses() + " synapses"
+        : neurons.neurons().length + " neurons" + (hidden > 0 ? ", " + hidden + " of them hidden" : "")
+            + (Double.isNaN(rateHz) ? "" : String.format(Locale.ROOT, " (mean rate %.2f Hz%s)", rateHz, mixed ? " without these" : ""));
+  }
+
+  private static TextTable table(int task, TaskEffects effects) {
+    String neurons = effects.groups().getFirst().size() + " NEURONS";
+    TextTable table =
+        new TextTable(
+            "TASK #" + (task + 1), "CHANGE OF RATE (" + neurons + ")", "BEYOND 3 S.E.", "SHAM", "CONTROLS", "CORRELATION WITH TARGETS");
+    for (Period period : Period.values()) {
+      PeriodEffect effect = effects.perturbation().in(period);
+      if (!Double.isNaN(effect.changeHz().mean())) {
+        table.add(
+            period.name().toLowerCase(Locale.ROOT), hz(effect.changeHz()), percent(effect.beyond()),
+            percent(effects.sham().in(period).beyond()), controls(effects.controls(), period),
+            String.format(Locale.ROOT, "%.3f -> %.3f", effect.correlationAlone().mean(), effect.correlationChanged().mean()));
+      }
+    }
+    return table;
+  }
+
+  /** How far the activity moves towards another task. */
+  private static List<String> positions(int task, TaskPosition position) {
+    List<String> lines = new ArrayList<>();
+    String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
+        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + decimals(position.in(period))).collect(Collectors.joining(", "));
+    if (position.other() >= 0 && !periods.isEmpty()) {
+      lines.add("between task #%d (0) and task #%d (1): %s".formatted(position.other() + 1, task + 1, periods));
+    } else {
+      lines.add("between the tasks: not known, because their activity does not differ more than by chance; more trials (-n) may show it");
+    }
+    if (!Double.isNaN(position.nearerChanged())) {
+      lines.add(
+          "%s of the trials end nearer to another task, %s without the perturbation"
+              .formatted(percent(position.nearerChanged()), percent(position.nearerAlone())));
+    } else if (!periods.isEmpty()) {
+      lines.add("near which task the trials end is not known: the tasks do not differ enough at their end");
+    }
+    return lines;
+  }
+
+  private static String decimals(Estimate value) {
+    return String.format(Locale.ROOT, "%.2f \u00b1 %.2f", value.mean(), value.error());
+  }
+
+  private static String controls(List<Effect> controls, Period period) {
+    DoubleSummaryStatistics shares = controls.stream().mapToDouble(control -> control.in(period).beyond()).summaryStatistics();
+    return controls.isEmpty()
+        ? "-"
+        : percent(shares.getAverage()) + " (" + percent(shares.getMin()) + " to " + percent(shares.getMax()) + ")";
+  }
+
+  private static String percent(double share) {
+    return String.format(Locale.ROOT, "%.1f %%", 100 * share);
+  }
+
+  private static String hz(Estimate rate) {
+    return Double.isNaN(rate.error())
+        ? String.format(Locale.ROOT, "%+.3f Hz", rate.mean())
+        : String.format(Locale.ROOT, "%+.3f \u00b1 %.3f Hz", rate.mean(), rate.error());
+  }
+
+  /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */
+  private static Map<String, @Nullable Object> fields(PerturbJob.Effect effect, int task) {
+    PerturbationResults results = effect.results();
+    TaskEffects effects = results.tasks().get(task);
+    PeriodEffect during = effects.perturbation().in(Period.DURING);
+    TaskPosition position = effects.perturbation().position();
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("task", task + 1);
+    fields.put("perturbation", results.choice().toString());
+    fields.put("file", effect.files().getFirst().toString());
+    fields.put("checkpoint_loop", results.checkpointLoop());
+    fields.put("neurons", results.perturbed().neurons().length);
+    fields.put("pairs", effects.perturbation().pairs());
+    fields.put("event_pairs", effects.perturbation().events());
+    fields.put("beyond", during.beyond());
+    fields.put("beyond_in_sham", effects.sham().in(Period.DURING).beyond());
+    fields.put("change_hz", during.changeHz().mean());
+    fields.put("change_error_hz", during.changeHz().error());
+    fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
+    fields.put("position", position.in(Period.DURING).mean());
+    fields.put("nearer_other", position.nearerChanged());
+    fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
+    fields.put("recovery_draws", results.recoveryDraws());
+    fields.put("time_jump", results.timeJump().orElse(null));
+    fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
+    fields.put("effects", effect.verdicts());
+    fields.put("sessions", effect.sessions());
+    fields.put("caveats", effect.caveats());
+    return fields;
+  }
+}

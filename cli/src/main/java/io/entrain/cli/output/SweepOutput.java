@@ -1,0 +1,139 @@
+package io.entrain.cli.output;
+
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.sweep.SweepJob;
+import io.entrain.plot.Format;
+import io.entrain.plot.SweepFigure;
+import io.entrain.sweep.Combination;
+import io.entrain.sweep.KindSummary;
+import io.entrain.sweep.NetworkResult;
+import io.entrain.sweep.NetworkResult.State;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the course and the results of a sweep. */
+public final class SweepOutput extends JobConsole {
+  /** The option that gives the values of a parameter. */
+  public static final String SET = "--set";
+
+  /** Number of names that are shown in a line. */
+  private static final int MAX_NAMES = 4;
+
+  private final boolean initialiseOnly;
+  private int ended;
+
+  /** Names of the networks that an earlier sweep has completed. */
+  private List<String> reused = List.of();
+
+  public SweepOutput(Screen screen, boolean initialiseOnly) {
+    super(screen);
+    this.initialiseOnly = initialiseOnly;
+  }
+
+  /** A sweep trains without actors, which would have to be started for each network. */
+  public JobContext sweepContext(@Nullable Integer threads, @Nullable Integer gpus) {
+    return new JobContext(threads, gpus, JobContext.Trainer.LOCAL, this);
+  }
+
+  /** The result of one network as JSON, with the swept parameters and the seed as written. */
+  private static Map<String, Object> fields(NetworkResult result) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    result.combination().settings().forEach(setting -> settings.put(setting.key(), setting.value()));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("network", result.directory().toString());
+    fields.put("settings", settings);
+    fields.put("state", state(result));
+    fields.put("reason", result.reason());
+    fields.put("loops", result.loops());
+    fields.put("trials", result.trials());
+    fields.put("rate_hz", result.rateHz());
+    fields.put("correlation", result.correlation());
+    fields.put("explained", result.explained());
+    fields.put("release", result.release());
+    return fields;
+  }
+
+  @Override
+  public synchronized void report(JobEvent event) {
+    if (event instanceof SweepJob.NetworkEnded(NetworkResult result, int networks)) {
+      printEnd(result, networks);
+      return;
+    }
+    SweepJob.Started started = (SweepJob.Started) event;
+    endStep();
+    if (!initialiseOnly) {
+      handleSignals(true);
+      printStart(started);
+    }
+  }
+
+  private void printStart(SweepJob.Started started) {
+    reused = started.reused().stream().map(Combination::name).toList();
+    screen.line("%d networks in %s".formatted(started.networks(), started.folder()));
+    if (!reused.isEmpty()) {
+      String names = String.join("  ", reused.subList(0, Math.min(reused.size(), MAX_NAMES)));
+      screen.line(
+          "reused, because an earlier sweep has completed them: " + reused.size() + "  (" + names
+              + (reused.size() > MAX_NAMES ? "  ..." : "") + ")");
+    }
+  }
+
+  /** Prints and draws the results, and returns the exit code. */
+  public int print(SweepJob.Result sweep, Format format) {
+    handleSignals(false);
+    endStep();
+    List<NetworkResult> results = sweep.networks();
+    results.forEach(result -> screen.result(json(fields(result), sweep.warnings())));
+    printTables(results, sweep.folder());
+    printFiles(sweep.files());
+    printFiles(SweepFigure.write(KindSummary.of(results), sweep.folder(), format));
+    boolean stopped = results.stream().anyMatch(result -> result.state() == State.STOPPED);
+    if (stopped && !screen.isInBackground()) {
+      screen.line("stopped; to continue, run the same command again");
+    }
+    boolean failed = results.stream().anyMatch(result -> result.state() == State.FAILED);
+    return stopped ? ExitCode.INTERRUPTED : failed ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  private void printTables(List<NetworkResult> results, Path folder) {
+    TextTable table = new TextTable("network", "state", "rate (Hz)", "correlation", "explained variance");
+    for (NetworkResult result : results) {
+      table.add(
+          result.combination().name(), state(result), RunText.number("%.2f", result.rateHz()), RunText.number("%.3f", result.correlation()),
+          result.reason().isEmpty() ? RunText.number("%.3f", result.explained()) : result.reason());
+    }
+    table.lines().forEach(screen::line);
+    screen.line("");
+    TextTable summary = new TextTable("settings", "complete", "mean explained variance", "deviation over seeds", "best");
+    for (KindSummary kind : KindSummary.of(results)) {
+      String best =
+          kind.best().map(result -> RunText.number("%.3f", result.explained()) + " with seed " + result.combination().seed()).orElse("-");
+      summary.add(
+          kind.settings().isEmpty() ? "those of " + folder.getParent() : kind.settings(),
+          kind.complete() + " of " + kind.networks(), RunText.number("%.3f", kind.mean()), RunText.number("%.3f", kind.deviation()), best);
+    }
+    summary.lines().forEach(screen::line);
+  }
+
+  private static String state(NetworkResult result) {
+    return result.state().name().toLowerCase(Locale.ROOT);
+  }
+
+  private void printEnd(NetworkResult result, int networks) {
+    ended++;
+    String name = result.combination().name();
+    if (initialiseOnly) {
+      String what = result.state() == State.FAILED ? "could not be initialised" : "is initialised";
+      screen.line("%s %s (%d of %d)".formatted(name, what, ended, networks));
+    } else if (!reused.contains(name)) {
+      String what = result.state() == State.COMPLETE ? "" : ": " + result.reason();
+      String verb = result.state() == State.FAILED ? "has" : "is";
+      screen.line("%s %s %s (%d of %d)%s".formatted(name, verb, state(result), ended, networks, what));
+    }
+  }
+}
