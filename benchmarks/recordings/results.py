@@ -22,10 +22,15 @@ DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
     "error": 1, "loss": 1, "fine_targets": 1, "fine_network": 1, "runaways": 0, "worst_fano": 2,
     "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
-    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1, "shift_loss": 1}
+    "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1, "shift_loss": 1,
+    "difference": 1, "paired_error": 1}
 SHOWN = {
-    "tiled": ("reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials", "cpu_seconds"),
-    "pulses": ("denoised", "network", "loss", "no_recurrence", "no_outputs", "shift_loss", "runaways", "cpu_seconds")}
+    "tiled": (
+        "difference", "paired_error", "reference", "targets", "network", "loss", "runaways", "worst_fano", "correlations", "single_trials",
+        "cpu_seconds"),
+    "pulses": (
+        "difference", "paired_error", "denoised", "network", "loss", "no_recurrence", "no_outputs", "shift_loss", "runaways",
+        "cpu_seconds")}
 MAX_GAP = 5
 MAX_FANO_RATIO = 1.25
 # The variability of a network matches that of its recording if all ratios are within these bounds.
@@ -59,6 +64,7 @@ def scores(fit: Fit) -> Row:
         "psth": percent("explained_by_mean"), "reference": reference.best_score(trials, fit.fold),
         "denoised": percent("explained_by_denoised"), **spikes.measure(trials, fit.network, fit.fold),
         "network": percent("explained"), "error": percent("explained", "error"),
+        "difference": percent("denoised_difference"), "paired_error": percent("denoised_difference", "error"),
         "rate_error": reference.rate_error(trials, model_hz, fit.fold),
         "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
         "factor_control": single_trials[-1].get("factors", math.nan) if single_trials else math.nan, **variability(fit),
@@ -122,6 +128,12 @@ def line(name: str, row: Row, earlier: Table, inputs: str) -> str:
 
 
 def summary(table: Table, earlier: Table) -> Iterable[str]:
+    paired = {name: row for name, row in table.items() if not math.isnan(row["paired_error"])}
+    if paired:
+        difference, error = (statistics.median(row[column] for row in paired.values()) for column in ("difference", "paired_error"))
+        below = [name for name, row in paired.items() if row["difference"] < -2 * row["paired_error"]]
+        yield f"network minus denoised baseline: median {difference:+.1f}, with a median paired standard error of {error:.1f}"
+        yield f"networks that are more than two of these errors below their baselines: {', '.join(below) or 'none'}"
     for column in ("denoised", "network"):
         gaps = {name: row[column] - row["reference"] for name, row in table.items() if not math.isnan(row[column])}
         if gaps:

@@ -113,11 +113,13 @@ class CrossValidation:
             f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline, self.denoised_baseline))
         if not np.isnan(self.denoised_baseline.mean):
             baseline += f", denoised baseline {denoised}"
-        return f"noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
+        difference = display.difference(100 * self.denoised_difference.mean, 100 * self.denoised_difference.error)
+        return f"{difference}noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
 
     def _repr_html_(self) -> str:
         shown = ("fold", "seed", "explained", "error", "baseline", "denoised_baseline", "determined")
-        return display.paragraphs(repr(self)) + display.table({name: self.scores[name] for name in shown if name in self.scores})
+        scores = display.table({name: self.scores[name] for name in shown if name in self.scores})
+        return display.paragraphs(*repr(self).splitlines()) + scores
 
     def to_pandas(self) -> Any:
         """The ``scores`` as a DataFrame. Needs pandas."""

@@ -24,6 +24,11 @@ def wrapped(text: str, indent: str = "") -> str:
     return textwrap.fill(text, _WIDTH, subsequent_indent=indent)
 
 
+def difference(points: float, error: float) -> str:
+    """The line that compares a network with its denoised baseline; empty if the difference or its standard error is not known."""
+    return f"network minus denoised baseline: {points:+.1f} ± {error:.1f} points\n" if np.isfinite([points, error]).all() else ""
+
+
 def table(columns: Mapping[str, Any]) -> str:
     """A table in HTML, from a sequence of cells for each column."""
     rows = len(next(iter(columns.values()), ()))

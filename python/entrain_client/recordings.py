@@ -165,6 +165,16 @@ class Comparison(Tables):
         """The same for the denoised estimate from the training trials. Judge the network by this one. NaN if it was not computed."""
         return self._main_score("denoised_explained")
 
+    @property
+    def denoised_difference(self) -> float:
+        """The network minus the denoised baseline, in points. It depends far less on the held-out trials than either score."""
+        return self.explained - self.denoised_baseline
+
+    @property
+    def denoised_difference_error(self) -> float:
+        """Its paired standard error over the held-out trials. NaN for results of releases before 0.8.0, until :func:`compare` is run."""
+        return self._main_score("denoised_difference_error")
+
     def _main_score(self, column: str) -> float:
         variance = self["variance"]
         trained = np.flatnonzero(np.char.endswith(variance.group, ", trained neurons"))
@@ -173,13 +183,15 @@ class Comparison(Tables):
     def __repr__(self) -> str:
         baselines = {"baseline": self.baseline, "denoised baseline": self.denoised_baseline}
         known = ", ".join(f"{name} {value:.1f} %" for name, value in baselines.items() if not np.isnan(value))
-        return f"noise-corrected R² {self.explained:.1f} %" + (f" ({known})" if known else "")
+        difference = display.difference(self.denoised_difference, self.denoised_difference_error)
+        return f"{difference}noise-corrected R² {self.explained:.1f} %" + (f" ({known})" if known else "")
 
     def _repr_html_(self) -> str:
         """The scores of the areas if there are several, or else of all neurons."""
         table = self.get("areas", self["variance"])
         shown = ("group", "neurons", "explained", "psth_explained", "denoised_explained")
-        return display.paragraphs(repr(self)) + display.table({name: table[name] for name in shown if name in table})
+        scores = display.table({name: table[name] for name in shown if name in table})
+        return display.paragraphs(*repr(self).splitlines()) + scores
 
 
 class FittedNetwork(Experiment):

@@ -47,6 +47,12 @@ class StoredResultsTest(unittest.TestCase):
         baselines = [network.comparison.denoised_baseline / 100 for network in study.networks if network.comparison]
         np.testing.assert_allclose(study.scores.denoised_baseline, baselines)
         self.assertGreater(study.denoised_baseline.mean, 0.5)
+        first = study.networks[0].comparison
+        assert first is not None
+        self.assertAlmostEqual(first.denoised_difference, first["variance"].denoised_difference[-1], places=3)
+        self.assertGreater(first.denoised_difference_error, 0)
+        for result in (first, study):
+            self.assertRegex(repr(result), r"^network minus denoised baseline: [+-][\d.]+ ± [\d.]+ points\nnoise-corrected R² ")
         with self.assertRaisesRegex(entrain.EntrainError, "fire alike in all tasks"):  # understood, but there is only one condition
             study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))

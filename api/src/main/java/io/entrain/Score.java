@@ -12,9 +12,17 @@ import io.entrain.comparison.VarianceShare;
  * @param error the standard error of {@code explained}, over neurons and conditions
  * @param baseline the share that is explained without a network, by the mean of the fitted trials
  * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
+ * @param differenceError the paired standard error of {@link #denoisedDifference}, over the held-out trials
  */
 public record Score(
-    String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline) {
+    String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline,
+    double differenceError) {
+  /** A score without the error of its difference to the baseline. */
+  public Score(
+      String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline) {
+    this(trials, neurons, explainable, explained, error, baseline, denoisedBaseline, Double.NaN);
+  }
+
   /** A score whose denoised baseline is not known. */
   public Score(String trials, String neurons, double explainable, double explained, double error, double baseline) {
     this(trials, neurons, explainable, explained, error, baseline, Double.NaN);
@@ -23,6 +31,11 @@ public record Score(
   static Score of(VarianceShare share) {
     return new Score(
         share.trials(), share.neurons(), share.explainable().value(), share.explained().value(), share.explained().error(),
-        share.explainedByMean().value(), share.explainedByDenoised().value());
+        share.explainedByMean().value(), share.explainedByDenoised().value(), share.denoisedDifference().error());
+  }
+
+  /** The share of the network minus that of the denoised baseline. It depends far less on the held-out trials than either share. */
+  public double denoisedDifference() {
+    return explained - denoisedBaseline;
   }
 }

@@ -68,14 +68,15 @@ public final class ComparisonTables {
   private static CsvTable variance(List<VarianceShare> shares) {
     CsvTable table = new CsvTable(
         "trials", "neurons", "explainable", "explainable_error", "explained", "explained_error", "group", "psth_explained",
-        "psth_explained_error", "denoised_explained", "denoised_explained_error", "name");
+        "psth_explained_error", "denoised_explained", "denoised_explained_error", "name", "denoised_difference",
+        "denoised_difference_error");
     for (VarianceShare share : shares) {
       table.add(
           share.trialCount(), share.neuronCount(), 100 * share.explainable().value(), 100 * share.explainable().error(),
           100 * share.explained().value(), 100 * share.explained().error(),
           share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
           100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error(),
-          share.neurons());
+          share.neurons(), 100 * share.denoisedDifference().value(), 100 * share.denoisedDifference().error());
     }
     return table;
   }

@@ -7,6 +7,10 @@ const withError = (value, error) => {
   return error === "" ? percent(value / 100) : `${fixed(Number(value), decimals)} ± ${fixed(Number(error), decimals)}\u00a0%`;
 };
 
+/** A difference between two scores in percent, with its sign. */
+const inPoints = (value, error) =>
+  `${value >= 0 ? "+" : ""}${fixed(value, 1)}${Number.isFinite(error) ? ` ± ${fixed(error, 1)}` : ""}\u00a0points`;
+
 /** Shares that are uncertain by this many percent say nothing. */
 const MOST_ERROR = 50;
 
@@ -64,12 +68,15 @@ const Score = () => {
   const baseline = main != null && comparison.psth_explained?.[main];
   const denoised = main != null && comparison.denoised_explained?.[main];
   const other = data.not_current?.find(result => result.file.startsWith("comparison"));
+  const paired = denoised && Number(comparison.denoised_explained_error[main]) < MOST_ERROR && comparison.denoised_difference_error?.[main];
   return html`<section class="cards" id="score">
+    ${paired && html`<${Card} value=${inPoints(Number(comparison.denoised_difference[main]), Number(paired))}>
+      <b>Network minus denoised baseline</b>, ± paired s.e. over trials. Judge by it.<//>`}
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
       <b>${other ? `Network of loop ${other.checkpoint_loop}, not the current one:` : "Network:"}</b>
       ${" "}noise-corrected R² ± s.e. (${groups[main]}).${heldOut == null && " The network may have been trained on these trials."}<//>`}
     ${denoised && html`<${Card} value=${share(denoised, comparison.denoised_explained_error[main])}>
-      <b>Denoised baseline:</b> the denoised PSTH of the training trials. Judge by it.<//>`}
+      <b>Denoised baseline:</b> the denoised PSTH of the training trials.${!paired && " Judge by it."}<//>`}
     ${baseline && html`<${Card} value=${share(baseline, comparison.psth_explained_error[main])}>
       <b>PSTH baseline:</b> the training trials, only smoothed over time.<//>`}
     ${fit && html`<${Card} value=${fit.check}><b>Connectivity check:</b> do the weights predict single trials?<//>`}

@@ -22,8 +22,10 @@ const StudyScore = ({ complete }) => {
     disputed > 0 && `Verdicts or signs differ in ${disputed} of ${counted(data.effects.length, "effect")}.`,
   ].filter(Boolean);
   return html`<section class="cards" id="score">
+    ${difference.mean != null && html`<${Card} value=${inPoints(100 * difference.mean, 100 * (difference.error ?? NaN))}>
+      <b>Networks minus denoised baseline</b>, mean ± s.e. over folds. Judge by it.<//>`}
     <${Card} value=${share(explained)}><b>Networks:</b> noise-corrected R² in held-out trials, mean ± s.e. over folds.<//>
-    ${denoised.mean != null && html`<${Card} value=${share(denoised)}><b>Denoised baseline.</b> Networks minus baseline: ${share(difference)}.<//>`}
+    ${denoised.mean != null && html`<${Card} value=${share(denoised)}><b>Denoised baseline:</b> the denoised PSTH of the training trials.<//>`}
     <${Card} value=${share(baseline)}><b>PSTH baseline:</b> the training trials, only smoothed over time.<//>
     <${Card} value=${`${complete.filter(fit => fit.passed).length} of ${complete.length}`}>
       <b>Connectivity check:</b> ${checks.map(([text, count]) => `${text} in ${count}`).join(", ")}.<//></section>

@@ -53,7 +53,8 @@ class FitCommandIT {
     assertThat(summary.find()).as(run.out()).isTrue();
     assertThat(Integer.parseInt(summary.group(1))).isBetween(65, 110);
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
-    assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed");
+    assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed")
+        .containsPattern("Network minus denoised baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points .*\\RThe network explains");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");

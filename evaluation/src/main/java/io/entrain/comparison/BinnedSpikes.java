@@ -80,7 +80,8 @@ final class BinnedSpikes {
     return new Sums(binned.sums, binned.trials);
   }
 
-  private void count(Trial trial, double[][] counts, double binMs, double recordedBinMs) {
+  /** Fills {@code counts} with those of each neuron and bin in a trial. */
+  void count(Trial trial, double[][] counts, double binMs, double recordedBinMs) {
     for (double[] ofNeuron : counts) {
       Arrays.fill(ofNeuron, 0);
     }
@@ -193,6 +194,12 @@ final class BinnedSpikes {
   /** Number of spikes in each bin, summed over the trials. */
   double[] sum(int series) {
     return sums[series];
+  }
+
+  /** The deviation of a count from the mean of its bin, scaled so that the squares of all trials add up to the variance of this mean. */
+  double deviationOfMean(double count, int series, int bin) {
+    double own = observed[series][bin];
+    return repeated(series) ? (count - sums[series][bin] / trials[series]) / Math.sqrt(own * (own - 1)) : 0;
   }
 
   /** Variance of the mean over the trials. */

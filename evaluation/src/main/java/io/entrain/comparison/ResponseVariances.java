@@ -1,6 +1,8 @@
 package io.entrain.comparison;
 
 import io.entrain.comparison.VarianceShare.Share;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -11,26 +13,37 @@ import java.util.stream.IntStream;
 /** The variances of the responses in a group of recorded trials, from which the shares of any set of neurons follow. */
 record ResponseVariances(int trialCount, List<Series> series) {
   /** The response of a neuron in a task with several trials: its variance, the part that is not noise, and what explains this part. */
-  record Series(int neuron, double total, double signal, double byNetwork, double byMean, double byDenoised) {
-    Series ofNeuron(int number) {
-      return new Series(number, total, signal, byNetwork, byMean, byDenoised);
+  record Series(int neuron, double total, double signal, double byNetwork, double byMean, double byDenoised, PairedDifference paired) {
+    /** The same series in a recording of several sessions. */
+    Series pooled(int number, int earlierTrials) {
+      return new Series(number, total, signal, byNetwork, byMean, byDenoised, paired.after(earlierTrials));
     }
   }
 
-  static ResponseVariances of(Responses responses, SpikeTrains trials, Baselines baselines) {
+  static ResponseVariances of(Responses responses, SpikeTrains trials, Baselines baselines, double binMs) {
     BinnedSpikes recorded = responses.recorded();
+    Baseline denoised = baselines.denoised();
+    List<PairedDifference> paired = denoised == null
+        ? Collections.nCopies(recorded.series(), PairedDifference.NONE)
+        : PairedDifference.of(responses, trials, denoised, binMs);
     return new ResponseVariances(
         trials.trials().size(), IntStream.range(0, recorded.series()).filter(recorded::repeated).mapToObj(
             one -> new Series(
                 one % responses.neurons(), recorded.variance(one), recorded.signalVariance(one), responses.explained(one),
-                recorded.explained(baselines.mean(), one), recorded.explained(baselines.denoised(), one)))
+                recorded.explained(baselines.mean(), one), recorded.explained(denoised, one), paired.get(one)))
             .toList());
   }
 
   static ResponseVariances join(NeuronSets sessions, List<ResponseVariances> parts) {
-    return new ResponseVariances(
-        parts.stream().mapToInt(ResponseVariances::trialCount).sum(), IntStream.range(0, parts.size()).boxed()
-            .flatMap(i -> parts.get(i).series.stream().map(one -> one.ofNeuron(sessions.sets().get(i)[one.neuron]))).toList());
+    List<Series> all = new ArrayList<>();
+    int trials = 0;
+    for (int session = 0; session < parts.size(); session++) {
+      for (Series one : parts.get(session).series) {
+        all.add(one.pooled(sessions.sets().get(session)[one.neuron], trials));
+      }
+      trials += parts.get(session).trialCount;
+    }
+    return new ResponseVariances(trials, all);
   }
 
   /** The shares of each group of neurons, in descending order of their names. {@code groups}: that of each neuron. */
@@ -41,7 +54,8 @@ record ResponseVariances(int trialCount, List<Series> series) {
       ResponseVariances own = new ResponseVariances(trialCount, byGroup.getOrDefault(name, List.of()));
       return new VarianceShare(
           trials, trialCount, name, sizes.getOrDefault(name, 0), Share.of(own.values(Series::signal), own.values(Series::total)),
-          own.ofSignal(Series::byNetwork), own.ofSignal(Series::byMean), own.ofSignal(Series::byDenoised));
+          own.ofSignal(Series::byNetwork), own.ofSignal(Series::byMean), own.ofSignal(Series::byDenoised),
+          PairedDifference.share(own.series, trialCount));
     }).toList();
   }
 

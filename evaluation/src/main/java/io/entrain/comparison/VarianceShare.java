@@ -15,10 +15,11 @@ import java.util.stream.IntStream;
  * @param explained share of this explainable variance that the network explains
  * @param explainedByMean share that the mean of the fitted trials explains; NaN if these are no held-out trials
  * @param explainedByDenoised the same for the denoised estimate from the fitted trials
+ * @param denoisedDifference the share of the network minus that of the denoised estimate, with its paired standard error over trials
  */
 public record VarianceShare(
     String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean,
-    Share explainedByDenoised) {
+    Share explainedByDenoised, Share denoisedDifference) {
   public static final String HELD_OUT = "held out";
 
   private static final double MIN_OF_BASELINE = 0.7;
@@ -28,7 +29,7 @@ public record VarianceShare(
    * if it is not defined: noise hides all variance, the network has only one trial, or no task was recorded more than once.
    */
   public record Share(double value, double error) {
-    private static final Share UNKNOWN = new Share(Double.NaN, Double.NaN);
+    static final Share UNKNOWN = new Share(Double.NaN, Double.NaN);
 
     /** A share that is uncertain by this or more says nothing. */
     private static final double MOST_ERROR = 0.5;
@@ -51,12 +52,18 @@ public record VarianceShare(
 
   /** The same share under another name of its trials. */
   public VarianceShare withTrials(String name) {
-    return new VarianceShare(name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean, explainedByDenoised);
+    return new VarianceShare(
+        name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean, explainedByDenoised, denoisedDifference);
   }
 
   /** The share by which a network is judged: that of the denoised baseline, or of the mean if that is not known. */
   public Share baseline() {
     return explainedByDenoised.isKnown() ? explainedByDenoised : explainedByMean;
+  }
+
+  /** Whether the difference to the denoised baseline says anything. Without a signal, it is noise divided by noise. */
+  public boolean hasDifference() {
+    return hasSignal() && explainedByDenoised.isKnown() && Double.isFinite(denoisedDifference.value());
   }
 
   /** Whether no baseline predicts the held-out trials better than a constant rate, so that they cannot judge a network. */

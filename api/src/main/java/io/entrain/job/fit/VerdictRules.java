@@ -111,7 +111,8 @@ final class VerdictRules {
   /** The baseline knows no more of a trial than tiled inputs tell a network. So neither the recording nor a missing event is the cause. */
   private static FitVerdict belowBaseline(VarianceShare score, NeuronVariances variances, FitMethod method, boolean coupled) {
     Share missing = variances.missing();
-    String below = below(score) + (score.isPoor() || missing.value() > 2 * missing.error() ? "" : " The difference may be chance.");
+    double error = score.hasDifference() ? score.denoisedDifference().error() : missing.error();
+    String below = below(score) + (score.isPoor() || missing.value() > 2 * error ? "" : " The difference may be chance.");
     Optional<String> advice = method.adviceBelowBaseline();
     if (advice.isPresent()) {
       return new FitVerdict(Limit.INPUTS, below + " " + advice.get());

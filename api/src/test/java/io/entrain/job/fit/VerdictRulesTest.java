@@ -44,7 +44,13 @@ class VerdictRulesTest {
 
   /** The PSTH baseline is poor in all cases, and must not count. */
   private static VarianceShare judged(Share explainable, Share explained, double byMean) {
-    return new VarianceShare("held out", 20, "all", NEURONS, explainable, explained, new Share(0.1, 0.02), new Share(byMean, 0.02));
+    return judged(explainable, explained, byMean, 0.01);
+  }
+
+  private static VarianceShare judged(Share explainable, Share explained, double byMean, double pairedError) {
+    return new VarianceShare(
+        "held out", 20, "all", NEURONS, explainable, explained, new Share(0.1, 0.02), new Share(byMean, 0.02),
+        new Share(explained.value() - byMean, pairedError));
   }
 
   /** Of a network that explains the same of each neuron. */
@@ -104,9 +110,12 @@ class VerdictRulesTest {
   @Test
   void shouldNotBlameTheRecordingForALargeDifferenceThatIsUncertain() {
     double[] byNetwork = IntStream.range(0, NEURONS).mapToDouble(neuron -> neuron % 2 == 0 ? 1.7 : -0.3).toArray();
-    VarianceShare score = judged(new Share(0.5, 0.02), new Share(0.7, 0.08), 0.82);
+    VarianceShare score = judged(new Share(0.5, 0.02), new Share(0.7, 0.08), 0.82, 0.1);
     assertThat(VerdictRules.of(score, comparison(byNetwork, 0.82, 0), true, TILED, true, Optional.empty()).text())
         .startsWith("The network is below the baseline").contains("may be chance").doesNotContain("recording", "event");
+    VarianceShare steady = judged(new Share(0.5, 0.02), new Share(0.7, 0.08), 0.82, 0.03);
+    assertThat(VerdictRules.of(steady, comparison(byNetwork, 0.82, 0), true, TILED, true, Optional.empty()).text())
+        .as("if the difference is the same in all trials").doesNotContain("chance");
   }
 
   @Test
@@ -195,7 +204,8 @@ class VerdictRulesTest {
   @Test
   void shouldBlameTheRecordingIfEvenTheBaselineIsNegative() {
     VarianceShare weak = new VarianceShare(
-        VarianceShare.HELD_OUT, 40, "all", 30, new Share(0.2, 0.05), new Share(-1.58, 0.3), new Share(-1.6, 0.4), new Share(-1.49, 0.56));
+        VarianceShare.HELD_OUT, 40, "all", 30, new Share(0.2, 0.05), new Share(-1.58, 0.3), new Share(-1.6, 0.4), new Share(-1.49, 0.56),
+        new Share(-0.09, 0.05));
     assertThat(weak.isPoor()).isFalse();
     assertThat(VerdictRules.of(weak, comparison(all(-1.58), -1.49, 0), true, TILED, false, Optional.empty()).text())
         .contains("too little signal").doesNotContain("below the baseline");

@@ -81,6 +81,7 @@ public final class CompareCommand extends BaseCommand {
     try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
       CompareJob.Result result = CompareJob.run(request, console.context(null));
       CompareOutput.print(result, console);
+      CompareOutput.printDifference(result.results().score(), console.screen);
       CompareOutput.printScores(result.results().stimulationScores(), console.screen);
       CompareOutput.printJson(result, console.screen);
       CompareOutput.draw(result, format, console);

@@ -96,6 +96,19 @@ public final class CompareOutput {
     Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
   }
 
+  /** Prints the figure that depends least on which trials are held out, if it is known. */
+  public static void printDifference(VarianceShare score, Screen screen) {
+    if (score.hasDifference()) {
+      VarianceShare.Share difference = score.denoisedDifference();
+      screen.text("Network minus denoised baseline: " + points(difference.value(), difference.error()) + " (paired s.e. over trials).");
+    }
+  }
+
+  /** A difference between two shares and its error, in percentage points. */
+  static String points(double difference, double error) {
+    return String.format(Locale.ROOT, "%+.1f \u00b1 %.1f points", 100 * difference, 100 * error);
+  }
+
   /** Prints the size of each effect beside its baseline. */
   public static void printScores(List<StimulationScore> stimulations, Screen screen) {
     if (!stimulations.isEmpty()) {

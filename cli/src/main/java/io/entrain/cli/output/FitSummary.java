@@ -112,6 +112,7 @@ final class FitSummary {
           : score.trials().equals("all")
               ? "; no trials were held out, so this includes noise that it has learned"
               : " in " + score.trials() + ", which it may have learned";
+      CompareOutput.printDifference(score, screen);
       screen.detail(
           String.format(
               Locale.ROOT, "The network explains %.0f %% of the explainable variance of the recorded responses%s.",
