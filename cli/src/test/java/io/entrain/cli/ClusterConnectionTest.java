@@ -25,7 +25,8 @@ class ClusterConnectionTest {
     assertThat(run.code()).isEqualTo(ExitCode.NOT_AUTHORISED);
     assertThat(run.err().lines()).satisfiesExactly(
         reason -> assertThat(reason).contains("token: cannot be read"),
-        advice -> assertThat(advice).startsWith("entrain: to start a cluster on this machine, run 'entrain node --root FOLDER'"));
+        cause -> assertThat(cause).startsWith("entrain: no cluster is set up"),
+        advice -> assertThat(advice).startsWith("entrain: to start a cluster").contains("entrain node --root runs"));
   }
 
   @Test

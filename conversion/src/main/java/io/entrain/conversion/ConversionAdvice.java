@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Names the command that converts a recording, for users who give the recording itself to a command that needs a converted one. */
 public final class ConversionAdvice {
@@ -65,9 +66,17 @@ public final class ConversionAdvice {
     } catch (ConfigException _) {
       options = ""; // the recording needs more of them, and 'convert' says which
     }
+    String word = SafeText.shellWord(source);
+    String missing = missing(options);
     return Optional.of(
-        source + ": must be converted first: entrain convert " + SafeText.shellWord(source) + " " + SafeText.shellWord(target(source))
-            + options);
+        source + ": must be converted first: entrain convert " + word + " " + SafeText.shellWord(target(source)) + options
+            + (missing.isEmpty() ? "" : "\nyou may have to add " + missing + "; to see its trials and columns: entrain inspect " + word));
+  }
+
+  /** The usual options that are not among those that the recording has suggested. */
+  private static String missing(String options) {
+    return Stream.of("--align EVENT", "--by COLUMN", "--folds " + FOLDS).filter(usual -> !options.contains(usual.split(" ")[0] + " "))
+        .collect(Collectors.joining(" "));
   }
 
   /** A name for the result, in the working directory. */

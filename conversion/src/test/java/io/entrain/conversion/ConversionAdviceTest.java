@@ -25,7 +25,9 @@ class ConversionAdviceTest {
 
   @Test
   void shouldLeaveOutWhatTheRecordingDoesNotSay() {
-    assertThat(ConversionAdvice.of(RECORDINGS.resolve("counts.npy")).orElseThrow()).endsWith("counts.npy counts.h5");
+    assertThat(ConversionAdvice.of(RECORDINGS.resolve("counts.npy")).orElseThrow().lines()).satisfiesExactly(
+        command -> assertThat(command).endsWith("counts.npy counts.h5"),
+        advice -> assertThat(advice).contains("--align EVENT --by COLUMN --folds 5", "entrain inspect ").endsWith("counts.npy"));
   }
 
   @Test

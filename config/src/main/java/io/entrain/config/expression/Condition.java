@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +32,10 @@ public final class Condition {
   /** Whole numbers from this one on may differ although they are the same as {@code double}. */
   private static final double EXACT = 1L << 53;
 
+  /** A text in quotation marks, which stays as it is, or a single equals sign with the bare word after it. */
+  private static final Pattern ASSIGNMENT = Pattern.compile("'[^']*'|\\s*(?<![=!<>])=(?!=)\\s*([\\p{L}\\d_.+/-]*)");
+
+  private final String expression;
   private final ExpressionScanner scanner;
   private final Columns columns;
   private int depth;
@@ -74,6 +79,7 @@ public final class Condition {
   }
 
   private Condition(String text, Columns columns) {
+    expression = text;
     scanner = new ExpressionScanner(text);
     this.columns = columns;
   }
@@ -200,7 +206,21 @@ public final class Condition {
     } else if (left instanceof Operand.Column(String name) && columns.isBoolean(name)) {
       return row -> numberOrTruth(row.apply(name)) == 1;
     }
-    throw scanner.error("a comparison is missing: == != < <= > >=", position);
+    boolean quotable = expression.matches("[^\\p{C}\"]{1,80}");
+    String advice = scanner.take('=') && quotable ? "; did you mean \"" + withComparisons() + "\"?" : "";
+    throw scanner.error("a comparison is missing: == != < <= > >=" + advice, position);
+  }
+
+  /** The expression with {@code area == 'A'} in place of {@code area=A}. */
+  private String withComparisons() {
+    return ASSIGNMENT.matcher(expression).replaceAll(found -> {
+      String value = found.group(1);
+      if (value == null) {
+        return Matcher.quoteReplacement(found.group());
+      }
+      boolean isText = !value.isEmpty() && !columns.has(value) && Double.isNaN(numberOrTruth(value));
+      return " == " + (isText ? "'" + value + "'" : value);
+    });
   }
 
   private static Predicate<UnaryOperator<String>> equality(Operand left, Operand right) {

@@ -74,6 +74,9 @@ class ConditionTest {
     assertThatThrownBy(() -> test("area == ALM")).hasMessageStartingWith("at character 9: 'ALM' is not a column")
         .hasMessageEndingWith("texts need quotation marks");
     assertThatThrownBy(() -> test("area")).hasMessageContaining("at the end: a comparison is missing");
+    assertThatThrownBy(() -> test("area=ALM")).hasMessageEndingWith("did you mean \"area == 'ALM'\"?");
+    assertThatThrownBy(() -> test("area = 'a=b' or depth=-1.5 or depth <= 3"))
+        .hasMessageEndingWith("did you mean \"area == 'a=b' or depth == -1.5 or depth <= 3\"?");
     assertThatThrownBy(() -> test("area == 'ALM")).hasMessage("at character 9: the closing quotation mark is missing");
     assertThatThrownBy(() -> test("(id == 1")).hasMessage("at the end: ')' is missing");
     assertThatThrownBy(() -> test("area < 'ALM'")).hasMessageContaining("only be compared with == and !=");
