@@ -159,9 +159,9 @@ final class EffectReview {
       return undetermined;
     }
     String groups = SafeText.list(doubted, MAX_NAMED, each -> SafeText.printableWords(each.group()));
-    String message = "Do not rely on the change of %s (%s). %s"
-        .formatted(groups, results.choice().change().text(), advice(doubted.getFirst().reason(), results.choice().change()));
-    return Optional.of(new Warning(Warning.Kind.DOUBTED_EFFECT, message));
+    String doubt = "Do not rely on the change of %s (%s).".formatted(groups, results.choice().change().text());
+    String advice = advice(doubted.getFirst().reason(), results.choice().change());
+    return Optional.of(Warning.ofParagraphs(Warning.Kind.DOUBTED_EFFECT, doubt, advice));
   }
 
   private static String advice(Reason reason, Change change) {

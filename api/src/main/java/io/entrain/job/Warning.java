@@ -76,6 +76,11 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
     return new Warning(kind, String.join(" ", paragraphs), List.of(paragraphs));
   }
 
+  /** What to do about a doubt: the last paragraph, or the whole message if it is not divided. */
+  public String advice() {
+    return paragraphs.getLast();
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof Warning warning && kind == warning.kind && message.equals(warning.message);

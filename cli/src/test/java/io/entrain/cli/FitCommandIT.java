@@ -8,20 +8,13 @@ import io.entrain.Entrain;
 import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.cli.output.ExitCode;
-import io.entrain.cli.output.FitOutput;
-import io.entrain.cli.output.Screen;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.ExampleSession;
-import io.entrain.fit.FitSpec;
-import io.entrain.job.fit.FitJob;
 import io.entrain.metrics.TestResultsFile;
-import io.entrain.plot.Format;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -204,22 +197,30 @@ class FitCommandIT {
   }
 
   @Test
-  void shouldShowStagesScoreAndVerdictOnOneScreenOfATerminal() throws IOException {
+  void shouldGiveTheAnswerOnOneScreenAndLogEveryLine() throws IOException {
     Path network = temporary.resolve("network");
-    StringWriter out = new StringWriter();
-    Screen terminal = new Screen(new PrintWriter(out), new PrintWriter(out), true);
-    try (FitOutput console = new FitOutput(terminal, "entrain fit", network, Format.SVG)) {
-      FitJob.Request request = new FitJob.Request(network, imaging(bin -> bin), FitSpec.DEFAULT.withLoops(2).withSeed(1L));
-      console.print(FitJob.run(request, console.context(1)));
-    }
-    // What precedes the erasure of a line was the progress bar.
-    String shown = out.toString().replaceAll("[^\n]*\u001b\\[2K", "").replace(temporary.toString(), "");
-    assertThat(shown.replaceAll("\\s+", " "))
-        .containsSubsequence("10 units", "[1/4]", "[4/4]", "Held-out trials", "Network", "PSTH baseline", "check: not possible", "fit.log")
-        .containsOnlyOnce("couplings need spike times").doesNotContain("CV of intervals");
-    assertThat(shown.lines()).hasSizeLessThan(40).allMatch(line -> line.length() <= 100);
-    assertThat(network.resolve("fit.log")).content().contains("CV of intervals");
+    Path recording = imaging(bin -> bin);
+    String shown = CommandRun.succeed("fit", network, recording, "-n", 2, "--seed", 1, "--output", "brief");
+    assertOneScreen(shown, "The (network|fit) .*");
+    assertThat(shown.replaceAll("\\s+", " ")).containsSubsequence("10 units", "Held-out R", "baseline", "not checked", "Report", "fit.log")
+        .doesNotContain("CV of intervals").doesNotContainPattern("(couplings need spike times.*){2}")
+        .as("the last note, or its count if long paths take its room").containsAnyOf("couplings need spike times", "more note");
+    assertThat(network.resolve("fit.log")).content().contains("couplings need spike times")
+        .containsSubsequence("10 units", "[1/4]", "[4/4]", "CV of intervals", "Held-out trials", "PSTH baseline", "check: not possible");
+
+    Object[] perturb = {"perturb", network, "--silence", "neuron <= 3", "-n", 2, "--no-plot", "--output", "brief"};
+    String effect = CommandRun.succeed(perturb);
+    assertOneScreen(effect, "The change in the others is .* Hz.*; do not rely on it\\.");
+    assertThat(effect).contains("do not rely [1]", "[1] the weights are not determined", "--stimulations");
+    perturb[perturb.length - 1] = "text";
+    assertThat(network.resolve("perturb.log")).content().isEqualTo(CommandRun.succeed(perturb));
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isPresent();
+  }
+
+  /** Only a line with a path may be wider than the terminal. */
+  private void assertOneScreen(String shown, String firstLine) {
+    assertThat(shown.lines()).hasSizeLessThanOrEqualTo(22).allMatch(line -> line.length() <= 80 || line.contains(temporary.toString()))
+        .first().asString().matches(firstLine);
   }
 
   @Test

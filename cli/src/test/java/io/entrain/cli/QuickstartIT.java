@@ -27,6 +27,9 @@ class QuickstartIT {
     CommandRun again = CommandRun.of("quickstart", directory, "-n", 2, "--format", "svg");
     assertThat(again.code()).as(again.err()).isZero();
     assertThat(again.out()).contains("Found a checkpoint of loop 1.").containsPattern("(?m)^ +2 +1 ");
+    String brief = CommandRun.succeed("quickstart", directory, "-n", 2, "--format", "svg", "--output", "brief");
+    assertThat(brief).startsWith("After 2 loops, the mean currents follow their targets with r = ").contains("quickstart.log");
+    assertThat(directory.resolve("quickstart.log")).content().contains("Found a checkpoint of loop 2.", "Next steps:");
   }
 
   @Test
@@ -42,6 +45,14 @@ class QuickstartIT {
   void shouldRefuseParametersThatWereChanged() throws IOException {
     TinyNetwork.in(temporary, "");
     assertThat(CommandRun.of("quickstart", temporary).code()).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
+  @Test
+  void shouldRefuseAFormOfOutputThatItWouldIgnore() {
+    assertThat(CommandRun.of("quickstart", temporary, "--output", "json").err()).contains("--output json: must be brief or text");
+    assertThat(CommandRun.of("fit", temporary, "session.h5", "--submit", "--output", "brief").err())
+        .contains("--output brief: cannot be combined with --submit");
+    assertThat(temporary).isEmptyDirectory();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,7 +76,7 @@ class StudyReportIT {
       assertThat(page.evaluate("document.querySelector('h1').innerText")).isEqualTo("my <b>study");
       assertThat(Double.parseDouble(page.evaluate("data.means.explained.mean")))
           .isEqualTo(new ObjectMapper().readTree(study.resolve("cross-validation.json").toFile()).at("/explained/mean").asDouble());
-      assertThat(text(page, "score")).contains("0 of 2", "not possible in 2");
+      assertThat(text(page, "score")).containsSubsequence("points", "Networks minus denoised baseline", "0 of 2", "not possible in 2");
       assertThat(printed).containsPattern("(?m)^2 .* not possible$").doesNotContain("not passed");
       assertThat(text(page, "areas")).contains(HOSTILE);
       assertThat(text(page, "effects")).contains(HOSTILE, "Do not rely", "(2 of 2)");
@@ -84,6 +85,17 @@ class StudyReportIT {
       assertThat(page.document()).doesNotContain(folder.toString());
       assertThat(page.problems()).isEmpty();
     }
+  }
+
+  @Test
+  void shouldGiveBriefResultsOfAllFolds() throws IOException {
+    Path copy = copyOfStudy("brief");
+    String scores = CommandRun.succeed("cross-validate", copy, folder.resolve("session.h5"), "--output", "brief");
+    assertThat(scores).startsWith("The network ").contains(" its baseline: ", "s.e. over folds", "not checked", "cross-validate.log");
+    assertThat(copy.resolve("cross-validate.log")).content().contains("Recording: ", "CONNECTIVITY CHECK");
+    String effects = CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2, "--output", "brief");
+    assertThat(effects).startsWith("The change in ").contains("in 0 of 2 [1]", "[1] the weights are not determined", "perturb.log");
+    assertThat(List.of(scores, effects)).allSatisfy(shown -> assertThat(shown.lines()).hasSizeLessThanOrEqualTo(22));
   }
 
   @Test
@@ -120,6 +132,7 @@ class StudyReportIT {
   void shouldShowExampleUnitsOfOneFitAndSayThatThereAreOthers() throws IOException, InterruptedException {
     try (Browser page = report(study.resolve("fold2-seed1"))) {
       assertThat(text(page, "page")).contains("one fit of a cross-validation");
+      assertThat(text(page, "score")).containsPattern("^[+\u2212][\\d.]+ \u00b1 [\\d.]+.points\\s+Network minus denoised baseline");
       assertThat(text(page, "examples")).contains("Good: unit <i>", "Median: unit <i>", "Poor: unit <i>");
       assertThat(page.count("img")).isZero();
       assertThat(page.problems()).isEmpty();

@@ -80,12 +80,14 @@ class DocumentedCommandsIT {
   private static final Pattern DURING_TRAINING =
       Pattern.compile("time left|last loop|correlation|digest.*|checkpoint loop|event: checkpoint|state .*|entrain_run_.*");
 
-  /** The same for lines of a fit that need a terminal, a complete training, or the name under which the program was called. */
-  private static final Pattern OF_A_REAL_FIT =
-      Pattern.compile("Log .*|Little is left to explain.*|is about as good\\.|(Report )?\\./entrain .*");
+  /** The same for lines of a fit that need a complete training, or the name under which the program was called. */
+  private static final Pattern OF_A_REAL_FIT = Pattern.compile("(The network|Recurrence|Fano factor|Report|Next) .*|\\./entrain .*");
 
-  /** The durations in the lines of stages and of loops. */
-  private static final Pattern DURATION = Pattern.compile("(?m)^(\\[\\d/\\d].*?) +\\d+ s$|^( +\\d+ +\\d+) +\\d+\\.\\d{5}");
+  /** The tutorial shows what a terminal does. */
+  private static final Pattern BRIEF_IN_THE_TUTORIAL = Pattern.compile("\\./entrain (fit|perturb) areas .*");
+
+  /** The durations in the lines of loops. */
+  private static final Pattern DURATION = Pattern.compile("(?m)^( +\\d+ +\\d+) +\\d+\\.\\d{5}");
 
   private static final Pattern FIELD = Pattern.compile("\"\\w+\":");
   private static final Pattern RUN_ID = Pattern.compile("\\d{8}-\\d{6}-[0-9a-f]{8}");
@@ -235,14 +237,14 @@ class DocumentedCommandsIT {
         String printed = withoutDurations(shell.run(runnable(block.commands())));
         assertThat(block.output().lines().map(line -> withoutDurations(line.replaceFirst("\\.\\.\\.$", ""))))
             .as("documented lines that are missing in %s", printed)
-            .allMatch(line -> line.startsWith("Log ") || line.contains("./entrain ") || printed.contains(line));
+            .allMatch(line -> line.contains("./entrain ") || printed.contains(line));
       }
     }
   }
 
   /** Also joins the lines, which a terminal breaks elsewhere. */
   private static String withoutDurations(String text) {
-    return DURATION.matcher(text).replaceAll("$1$2").replaceAll("\\s+", " ").strip();
+    return DURATION.matcher(text).replaceAll("$1").replaceAll("\\s+", " ").strip();
   }
 
   /** The tutorial names this command only in its text, because it does not end by itself. */
@@ -347,7 +349,7 @@ class DocumentedCommandsIT {
     return commands.lines()
         .filter(line -> NOT_RUN.keySet().stream().noneMatch(line::startsWith) && (FULL_SIZE || !line.equals(BRIAN2)))
         .filter(line -> !ALM.isEmpty() || !line.matches("\\./entrain \\w+ alm .*"))
-        .map(line -> line + "\n")
+        .map(line -> line + (BRIEF_IN_THE_TUTORIAL.matcher(line).matches() ? " --output brief\n" : "\n"))
         .collect(Collectors.joining());
   }
 

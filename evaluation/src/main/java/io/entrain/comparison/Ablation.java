@@ -77,21 +77,23 @@ public record Ablation(
     String learned =
         ofMeanRates ? "The network explains " + percent(intact) + " of the variance of the mean rates that it has learned. " : "";
     String recurrence = "Without recurrent synapses, the network scores "
-        + conclusion(withoutRecurrence, "the responses need them", "they and the inputs both matter", "it mainly replays its inputs");
+        + sentence(withoutRecurrence, "the responses need them", "they and the inputs both matter", "it mainly replays its inputs");
     return withoutRecordedOutputs == null
         ? learned + recurrence
-        : learned + recurrence + " Without the outputs of the recorded neurons, it scores " + conclusion(
+        : learned + recurrence + " Without the outputs of the recorded neurons, it scores " + sentence(
             withoutRecordedOutputs, "the " + hiddenNeurons + " hidden neurons need them",
             "they and the " + hiddenNeurons + " hidden neurons both matter",
             "they are mainly a read-out of the " + hiddenNeurons + " hidden neurons");
   }
 
-  private String conclusion(double score, String needed, String between, String dispensable) {
-    if (intact < MIN_SCORE) {
-      return percent(score) + ".";
-    }
+  private String sentence(double score, String needed, String between, String dispensable) {
+    return percent(score) + conclusion(score, needed, between, dispensable).map(words -> ": " + words).orElse("") + ".";
+  }
+
+  /** Chooses among the words for how much the synapses are needed that leave this score; empty if the intact network is too poor. */
+  public Optional<String> conclusion(double score, String needed, String between, String dispensable) {
     String unlessNeeded = score > DISPENSABLE * intact ? dispensable : between;
-    return percent(score) + ": " + (score < NEEDED * intact ? needed : unlessNeeded) + ".";
+    return intact < MIN_SCORE ? Optional.empty() : Optional.of(score < NEEDED * intact ? needed : unlessNeeded);
   }
 
   static String percent(double score) {

@@ -150,7 +150,8 @@ record FitEvaluation(
     Optional<VarianceShare> score = comparison.map(compared -> compared.results().score());
     Optional<Ablation> ablation = Ablation.read(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)).filter(_ -> repeated)
         .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
-    return new FitJob.Evaluation(loop, comparison, verdict, ablation, trials, determined, alignment.isPresent(), files);
+    boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();
+    return new FitJob.Evaluation(loop, comparison, verdict, ablation, trials, determined, alignment.isPresent(), generated, files);
   }
 
   /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */

@@ -67,6 +67,7 @@ public final class FitJob {
    * @param trials what is known of the recorded trials
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
+   * @param generatesActivity whether the network has only brief pulses as inputs
    * @param files all results that were written, besides those of the initialisation and the checkpoints
    */
   public record Evaluation(
@@ -77,6 +78,7 @@ public final class FitJob {
       RecordedTrials trials,
       boolean determined,
       boolean misaligned,
+      boolean generatesActivity,
       List<Path> files) {}
 
   /** The fit begins, with this recording. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.Screen;
 import io.entrain.client.ControlClient;
 import io.entrain.client.JobSubmitter;
 import io.entrain.client.Submission;
@@ -58,6 +59,10 @@ public final class SubmitOptions extends ClusterConnection {
       if (command.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new ParameterException(command.commandLine(), option + (submit ? ": cannot be combined with --submit" : ": needs --submit"));
       }
+    }
+    Object form = command.commandLine().getParseResult().matchedOptionValue("--output", (Object) "");
+    if (submit && Screen.Form.BRIEF.equals(form)) {
+      throw new ParameterException(command.commandLine(), "--output brief: cannot be combined with --submit, because nodes write text");
     }
     return submit;
   }

@@ -9,7 +9,6 @@ import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.CrossValidationOutput;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.JobConsole;
-import io.entrain.cli.output.TrainingView;
 import io.entrain.cluster.run.Job;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.fit.CrossValidationJob;
@@ -44,7 +43,7 @@ public final class CrossValidateCommand extends BaseCommand {
   private GpuOption gpu;
 
   @Mixin
-  private SharedOptions.OutputWithProgress output;
+  private SharedOptions.BriefOutput output;
 
   @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
   private SubmitOptions submission = new SubmitOptions();
@@ -78,7 +77,7 @@ public final class CrossValidateCommand extends BaseCommand {
       return submission.submit(this, directory, new Job.CrossValidate(recording.toString(), spec, seeds), output.json());
     }
     boolean complete = CrossValidationOutput.run(
-        new CrossValidationJob.Request(directory, recording, spec, seeds), output.screen(out(), err()), TrainingView.typed(spec()),
+        new CrossValidationJob.Request(directory, recording, spec, seeds), output.screen(this), typed(),
         JobConsole.Contexts.local(threads.given(), gpu.count()));
     return complete ? ExitCode.OK : ExitCode.INTERRUPTED;
   }

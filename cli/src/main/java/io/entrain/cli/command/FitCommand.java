@@ -9,7 +9,6 @@ import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.FitOutput;
 import io.entrain.cli.output.JobConsole;
-import io.entrain.cli.output.TrainingView;
 import io.entrain.cluster.run.Job;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.fit.FitJob;
@@ -45,7 +44,7 @@ public final class FitCommand extends BaseCommand {
   private GpuOption gpu;
 
   @Mixin
-  private SharedOptions.OutputWithProgress output;
+  private SharedOptions.BriefOutput output;
 
   @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
   private SubmitOptions submission = new SubmitOptions();
@@ -80,7 +79,7 @@ public final class FitCommand extends BaseCommand {
       return submission.submit(this, directory, new Job.Fit(recording.toString(), spec, figures.name()), output.json());
     }
     boolean complete = FitOutput.run(
-        new FitJob.Request(directory, recording, spec), output.screen(out(), err()), TrainingView.typed(spec()), format,
+        new FitJob.Request(directory, recording, spec), output.screen(this), typed(), format,
         JobConsole.Contexts.local(threads.given(), gpu.count()));
     return complete ? ExitCode.OK : ExitCode.INTERRUPTED;
   }

@@ -46,7 +46,7 @@ public final class PerturbCommand extends BaseCommand {
   private SharedOptions.Figures figures;
 
   @Mixin
-  private SharedOptions.OutputWithProgress outputFormat;
+  private SharedOptions.BriefOutput outputFormat;
 
   @Mixin
   private PerturbationArguments perturbation;
@@ -109,7 +109,7 @@ public final class PerturbCommand extends BaseCommand {
       return submission.submit(this, directory, job, outputFormat.json());
     }
     VerdictOutput
-        .run(request, outputFormat.screen(out(), err()), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
+        .run(request, outputFormat.screen(this), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.cli.command;
 
+import io.entrain.cli.output.BriefResult;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.FitOutput;
 import io.entrain.cli.output.Screen;
@@ -17,6 +18,7 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.ReportJob;
+import io.entrain.metrics.TestResults;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
 import io.entrain.provenance.InitSources;
@@ -25,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +41,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
   /** Trains, tests and draws the example network, or continues from its last checkpoint. */
   int trainNetwork(int loops) {
     int trained = Examples.prepareNetwork(directory);
-    screen.keepDetailsIn(directory.resolve("quickstart.log"));
+    screen.logTo(directory.resolve("quickstart.log"));
     screen.text(
         "Example: each of 1000 spiking neurons learns to follow a sinusoidal current with its own phase. A loop is one training trial; "
             + "the correlation of currents and targets should rise towards 1. For an example with a recording, add --recording.");
@@ -58,18 +61,33 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     try (TestOutput console = new TestOutput(screen)) {
       TestJob.Result test = TestJob.run(new TestJob.Request(directory, TEST_TRIALS, null, null, null), console.context(threads));
       console.print(test);
-      screen.line("Figures:");
-      Map<Boolean, List<Path>> files = DirectoryFigures.drawTestAndCurve(test.results(), directory, format).stream()
-          .collect(Collectors.partitioningBy(file -> file.toString().endsWith(".csv")));
-      files.getOrDefault(false, List.of()).forEach(file -> screen.line("  " + file));
-      screen.detail("Their data:");
-      files.getOrDefault(true, List.of()).forEach(file -> screen.detail("  " + file));
+      printFigures(test.results());
+      printNextSteps();
+      screen.brief(() -> {
+        BriefResult brief = console.brief(test.results());
+        brief.subject("The targets of the 1000 spiking neurons are sinusoids with different phases.");
+        brief.link("Next", Screen.program() + " quickstart --recording");
+        brief.link("Figures", directory);
+        return brief;
+      });
     }
+    return ExitCode.OK;
+  }
+
+  private void printFigures(TestResults results) {
+    screen.line("Figures:");
+    Map<Boolean, List<Path>> files = DirectoryFigures.drawTestAndCurve(results, directory, format).stream()
+        .collect(Collectors.partitioningBy(file -> file.toString().endsWith(".csv")));
+    files.getOrDefault(false, List.of()).forEach(file -> screen.line("  " + file));
+    screen.line("Their data:");
+    files.getOrDefault(true, List.of()).forEach(file -> screen.line("  " + file));
+  }
+
+  private void printNextSteps() {
     screen.line("Next steps:");
     screen.line("  " + Screen.program() + " train " + SafeText.shellWord(directory) + " -n 50 -r latest     train this network longer");
     screen.line("  " + Screen.program() + " param " + SafeText.shellWord(directory) + "                     show its parameters");
     screen.line("  " + Screen.program() + " init my-data                         start your own experiment");
-    return ExitCode.OK;
   }
 
   /**
@@ -91,15 +109,20 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       if (result.evaluation().isEmpty()) {
         return ExitCode.INTERRUPTED;
       }
-      screen.line("Report  " + ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file());
+      Path report = ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file();
+      screen.line("Report  " + report);
       screen.line("");
+      String silence = console.silenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());
+      String inspect = Screen.program() + " inspect MY-RECORDING";
       if (hasAreas) {
         screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
-        console.printSilenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());
+        screen.line("  " + silence);
       }
+      screen.line("For your own recording, begin with what Entrain reads from it:");
+      screen.line("  " + inspect);
+      String origin = hasAreas ? "In this synthetic recording, area A drives area B. It has " : "This synthetic recording has ";
+      console.printBrief(result.evaluation().get(), origin, report, Optional.of(hasAreas ? silence : inspect));
     }
-    screen.line("For your own recording, begin with what Entrain reads from it:");
-    screen.line("  " + Screen.program() + " inspect MY-RECORDING");
     return ExitCode.OK;
   }
 }

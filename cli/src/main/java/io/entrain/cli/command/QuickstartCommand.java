@@ -4,13 +4,14 @@ import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
-import io.entrain.cli.output.TrainingView;
+import io.entrain.cli.output.Screen;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Trains a small example network and draws figures. */
@@ -45,10 +46,20 @@ public final class QuickstartCommand extends BaseCommand {
       description = "Make a synthetic recording of two areas instead, train a network on it, and show how much of it the network explains.")
   private boolean recording;
 
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "Output format: brief, which fits on one screen and leaves the details to a log in DIR, or text (default: brief in a "
+          + "terminal, otherwise text).")
+  private Screen.@Nullable Form form;
+
   @Override
   public Integer call() {
+    if (form == Screen.Form.JSON) {
+      throw new ParameterException(spec().commandLine(), "--output json: must be brief or text; 'fit' and 'test' print JSON");
+    }
     Path folder = directory != null ? directory : Path.of(recording ? "quickstart-recording" : "quickstart");
-    Quickstart quickstart = new Quickstart(folder, threads.given(), Format.parse(figures.name()), screen());
-    return recording ? quickstart.fitRecording(loops, TrainingView.typed(spec())) : quickstart.trainNetwork(loops == null ? LOOPS : loops);
+    Quickstart quickstart = new Quickstart(folder, threads.given(), Format.parse(figures.name()), screen(form));
+    return recording ? quickstart.fitRecording(loops, typed()) : quickstart.trainNetwork(loops == null ? LOOPS : loops);
   }
 }

@@ -1,9 +1,11 @@
 package io.entrain.cli.option;
 
 import io.entrain.cli.output.Screen;
+import io.entrain.files.SafeText;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -39,5 +41,19 @@ public abstract class BaseCommand implements Callable<Integer> {
   /** The same; {@code json}: whether the user wants JSON. */
   public final Screen screen(boolean json) {
     return Screen.of(json, out(), err());
+  }
+
+  /** The same for a command that has a brief result. {@code form}: null if the user has not chosen one. */
+  public final Screen screen(Screen.@Nullable Form form) {
+    return screen(form == Screen.Form.JSON).inForm(form, ((Root) spec.root().userObject()).environment());
+  }
+
+  /** The command as the user has typed it. */
+  public final String typed() {
+    StringBuilder text = new StringBuilder(Screen.program());
+    for (String argument : spec.root().commandLine().getParseResult().originalArgs()) {
+      text.append(' ').append(SafeText.shellWord(argument));
+    }
+    return text.toString();
   }
 }

@@ -18,6 +18,8 @@ public final class SharedOptions {
   public static final String DEFAULT_CHECKPOINT =
       "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
 
+  private static final String PROGRESS = "With --output json: also print objects with the field 'progress' from time to time.";
+
   private SharedOptions() {}
 
   /**
@@ -46,6 +48,7 @@ public final class SharedOptions {
         TrainOptions.Patience.of(given.patience, given.minLoops, given.minGain));
   }
 
+  /** The option for the number of threads. */
   public static final class Threads {
     @Option(
         names = {"-t", "--threads"},
@@ -112,12 +115,33 @@ public final class SharedOptions {
 
   /** The options for output of commands that take long before they print anything. */
   public static final class OutputWithProgress extends Output {
-    @Option(names = "--progress", description = "With --output json: also print objects with the field 'progress' from time to time.")
+    @Option(names = "--progress", description = PROGRESS)
     private boolean progress;
 
     @Override
     public Screen screen(PrintWriter out, PrintWriter err) {
       return super.screen(out, err).withProgressAsJson(progress);
+    }
+  }
+
+  /** The options for output of commands that also have a brief result. */
+  public static final class BriefOutput {
+    @Option(
+        names = {"-o", "--output"},
+        paramLabel = "FORMAT",
+        description = "Output format: brief, which fits on one screen and leaves the details to a log in DIR; text; or json, with one "
+            + "object a line (default: brief in a terminal, otherwise text).")
+    private Screen.@Nullable Form form;
+
+    @Option(names = "--progress", description = PROGRESS)
+    private boolean progress;
+
+    public boolean json() {
+      return form == Screen.Form.JSON;
+    }
+
+    public Screen screen(BaseCommand command) {
+      return command.screen(form).withProgressAsJson(progress);
     }
   }
 

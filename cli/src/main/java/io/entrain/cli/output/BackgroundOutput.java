@@ -31,15 +31,15 @@ public final class BackgroundOutput implements JobOutput.Provider {
     return switch (job) {
       case Job.Init _ -> new Shown<>(new JobConsole(screen), InitJob.Result.class, JobConsole::printResult);
       case Job.Fit _ -> new Shown<>(new FitOutput(screen, "entrain resume", directory, format), FitJob.Result.class, FitOutput::printAll);
-      case Job.CrossValidate _ -> new Shown<>(
-          new CrossValidationOutput(screen), CrossValidationJob.Result.class, (console, result) -> console.print(result, directory));
+      case Job.CrossValidate _ ->
+          new Shown<>(new CrossValidationOutput(screen, directory), CrossValidationJob.Result.class, CrossValidationOutput::print);
       case Job.Sweep _ ->
           new Shown<>(new SweepOutput(screen, false), SweepJob.Result.class, (console, result) -> console.print(result, format));
       case Job.Test test -> new Shown<>(
           new TestOutput(screen), TestJob.Result.class,
           (console, result) -> console.printAll(result, directory, test.noPlot() ? null : format));
       case Job.Perturb _ when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
-          new Shown<>(new CrossValidationOutput(screen), PerturbFoldsJob.Result.class, CrossValidationOutput::print);
+          new Shown<>(new CrossValidationOutput(screen, directory), PerturbFoldsJob.Result.class, CrossValidationOutput::print);
       case Job.Perturb perturb ->
           new Shown<>(new VerdictOutput(screen, directory, perturb.noPlot() ? null : format), PerturbJob.Result.class, (_, _) -> {});
     };

@@ -21,19 +21,27 @@ import java.util.stream.Collectors;
 
 /** Prints the scores of a cross-validation, and the effects of perturbations in its fits. */
 public final class CrossValidationOutput extends JobConsole {
-  CrossValidationOutput(Screen screen) {
+  /** The log that has all lines if the result is brief. */
+  private static final String LOG = "cross-validate.log";
+
+  private final Path directory;
+  private String recording = "";
+
+  CrossValidationOutput(Screen screen, Path directory) {
     super(screen);
+    this.directory = directory;
   }
 
   /** Runs and prints a cross-validation, and returns whether it is complete. {@code command}: what continues it. */
   public static boolean run(CrossValidationJob.Request request, Screen screen, String command, Contexts contexts) {
-    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen, request.directory())) {
       console.handleSignals(true);
       CrossValidationJob.Result result = CrossValidationJob.run(request, contexts.of(console));
       screen.result(result);
-      console.print(result, request.directory());
+      screen.logTo(request.directory().resolve(LOG));
+      console.print(result);
       if (!result.complete()) {
-        screen.line("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
+        screen.lineInEveryForm("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
       }
       return result.complete();
     }
@@ -41,12 +49,13 @@ public final class CrossValidationOutput extends JobConsole {
 
   /** Applies perturbations to all fits of a cross-validation, and prints their effects. */
   static void perturb(PerturbJob.Request request, Screen screen, Contexts contexts) {
-    try (CrossValidationOutput console = new CrossValidationOutput(screen)) {
+    try (CrossValidationOutput console = new CrossValidationOutput(screen, request.directory())) {
       console.print(PerturbFoldsJob.run(request, contexts.of(console)));
     }
   }
 
   void print(PerturbFoldsJob.Result result) {
+    screen.logTo(directory.resolve(VerdictOutput.LOG));
     screen.result(result);
     result.effects().forEach(group -> print(group, result.units().perturbation(group.perturbation())));
     for (PerturbFoldsJob.Recoveries recovery : result.recovery()) {
@@ -72,20 +81,30 @@ public final class CrossValidationOutput extends JobConsole {
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));
+    screen.brief(() -> {
+      BriefResult brief = EffectsBrief.of(result, takeUnseen());
+      brief.link("Tables", VerdictOutput.folderOf(result.files().getFirst()));
+      return brief;
+    });
   }
 
   @Override
   public void report(JobEvent event) {
     switch (event) {
-      case CrossValidationJob.Started(FitJob.Started recording, int folds, int seeds) -> screen
-          .text("Recording: %s; %d folds%s".formatted(FitSummary.recording(recording), folds, seeds == 1 ? "" : ", " + seeds + " seeds"));
-      case CrossValidationJob.FitEnded(FoldScore score) -> screen.line("Fitted " + score.directory());
+      case CrossValidationJob.Started(FitJob.Started started, int folds, int seeds) -> {
+        recording = "%s; %d folds%s".formatted(FitSummary.recording(started), folds, seeds == 1 ? "" : ", " + seeds + " seeds");
+        screen.text("Recording: " + recording);
+      }
+      case CrossValidationJob.FitEnded(FoldScore score) -> {
+        screen.logTo(directory.resolve(LOG));
+        screen.line("Fitted " + score.directory());
+      }
       default -> super.report(event);
     }
   }
 
   /** Prints the scores, if all fits are complete. */
-  void print(CrossValidationJob.Result result, Path directory) {
+  void print(CrossValidationJob.Result result) {
     if (!result.complete()) {
       return;
     }
@@ -112,11 +131,23 @@ public final class CrossValidationOutput extends JobConsole {
     screen.line("");
     endStep();
     result.files().forEach(file -> screen.line("Table   " + file));
-    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
-    if (result.fits().stream().allMatch(FoldScore::determined)) {
+    String report = Screen.program() + " report " + SafeText.shellWord(directory);
+    String next = Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%";
+    boolean determined = result.fits().stream().allMatch(FoldScore::determined);
+    screen.line("Report  " + report);
+    if (determined) {
       screen.line("Next, silence some neurons; each effect is given for each fold:");
-      screen.line("  " + Screen.program() + " perturb " + SafeText.shellWord(directory) + " --silence 10%");
+      screen.line("  " + next);
     }
+    screen.brief(() -> {
+      BriefResult brief = FitBrief.of(result, recording, takeUnseen());
+      if (determined) {
+        brief.link("Next", next);
+      }
+      brief.link("Report", report);
+      result.files().stream().findFirst().ifPresent(file -> brief.link("Table", file));
+      return brief;
+    });
   }
 
   private static String check(FoldScore fit) {

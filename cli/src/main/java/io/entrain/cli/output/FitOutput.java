@@ -20,6 +20,7 @@ import io.entrain.parallel.JobExecutor;
 import io.entrain.parallel.Parallel;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
+import io.entrain.recording.ConvertedRecording.Timing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -30,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
 public final class FitOutput extends TrainOutput {
-  /** File for what only experts need to know of the fit. */
-  private static final String DETAILS = "fit.log";
+  /** The log that has all lines if the result is brief. */
+  private static final String LOG = "fit.log";
 
   private static final int STAGES = 4;
 
@@ -66,6 +67,8 @@ public final class FitOutput extends TrainOutput {
   private CompletableFuture<Void> firstFigures = CompletableFuture.completedFuture(null);
   private CompletableFuture<Optional<Path>> typicalNeurons = CompletableFuture.completedFuture(Optional.empty());
   private @Nullable TestResults tested;
+  private FitJob.@Nullable Started started;
+  private Optional<Path> figure = Optional.empty();
   private int stage;
   private long stageBeganNs = System.nanoTime();
   private boolean stoppedEarly;
@@ -76,7 +79,6 @@ public final class FitOutput extends TrainOutput {
     this.directory = directory;
     this.format = format;
     figures = new DerivedFiles(message -> screen.notice(message + " So may other figures; the same command draws them again."));
-    screen.keepDetailsIn(directory.resolve(DETAILS));
   }
 
   /** Runs and prints a fit, and returns whether it is complete. {@code command}: what continues it. */
@@ -90,8 +92,14 @@ public final class FitOutput extends TrainOutput {
 
   @Override
   public void report(JobEvent event) {
+    if (!(event instanceof FitJob.Started)) { // until then, the fit can still be refused
+      screen.logTo(directory.resolve(LOG));
+    }
     switch (event) {
-      case FitJob.Started started -> screen.text("Recording: " + FitSummary.recording(started));
+      case FitJob.Started recording -> {
+        started = recording;
+        screen.text("Recording: " + FitSummary.recording(recording));
+      }
       case InitJob.ParametersCreated(Path file, String description, List<String> events) -> {
         screen.detail("created " + file + " " + description);
         events.forEach(line -> screen.text(Screen.withFlags(line)));
@@ -165,7 +173,46 @@ public final class FitOutput extends TrainOutput {
   /** Prints the result, and what to do next. */
   void printAll(FitJob.Result result) {
     print(result);
-    result.evaluation().ifPresent(evaluation -> printNextStep(evaluation, result.warnings()));
+    result.evaluation().ifPresent(evaluation -> {
+      printNextStep(evaluation, result.warnings());
+      boolean failed = FitSummary.first(result.warnings(), Warning.Kind.FAILED_FIT).isPresent();
+      Optional<String> next = evaluation.generatesActivity()
+          ? Optional.of(recoveryCommand())
+          : Optional.of(silenceCommand("10%", evaluation)).filter(_ -> evaluation.determined() && !evaluation.misaligned());
+      printBrief(evaluation, "", reportCommand(), next.filter(_ -> !failed));
+    });
+  }
+
+  /**
+   * Prints the brief form of the result, if that is wanted.
+   *
+   * @param origin what precedes the description of the recording
+   * @param report its file, or the command that writes it
+   * @param next the command to try next
+   */
+  public void printBrief(FitJob.Evaluation evaluation, String origin, Object report, Optional<String> next) {
+    screen.brief(() -> {
+      BriefResult brief = FitBrief.of(evaluation, origin + FitSummary.recording(Objects.requireNonNull(started)), takeUnseen());
+      next.ifPresent(command -> brief.link("Next", command));
+      brief.link("Report", report);
+      figure.ifPresent(file -> brief.link("Figure", file));
+      return brief;
+    });
+  }
+
+  /** The command that silences half of a network for up to 400 ms, which its synapses cannot bridge, and leaves it time to recover. */
+  private String recoveryCommand() {
+    Timing timing = Objects.requireNonNull(started).session().timing();
+    long lengthMs = Math.round(1000 * timing.rows() * timing.binWidthS());
+    long startMs = Math.round(1000 * timing.startS());
+    long eventMs = startMs < 0 && -startMs <= lengthMs / 2 ? 0 : startMs;
+    long leftMs = startMs + lengthMs - eventMs;
+    return "%s perturb %s --silence 50%% --from %dms --to %dms".formatted(
+        Screen.program(), SafeText.shellWord(directory), eventMs + Math.min(100, leftMs / 4), eventMs + Math.min(500, leftMs / 2));
+  }
+
+  private String reportCommand() {
+    return Screen.program() + " report " + SafeText.shellWord(directory);
   }
 
   public void print(FitJob.Result result) {
@@ -189,19 +236,16 @@ public final class FitOutput extends TrainOutput {
     if (evaluation.comparison().isEmpty()) {
       drawTest();
     }
-    Optional<Path> drawn = during("drawing figures", () -> drawing.finish(typicalNeurons));
+    figure = during("drawing figures", () -> drawing.finish(typicalNeurons));
     screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
     FitSummary.print(evaluation, warnings, screen);
     screen.line("");
-    drawn.ifPresent(figure -> screen.line("Figure  " + figure));
-    if (screen.isBrief()) {
-      screen.line("Log     " + directory.resolve(DETAILS));
-    }
+    figure.ifPresent(file -> screen.line("Figure  " + file));
   }
 
   /** Names the command for the report. Suggests a perturbation, if the weights predict single trials. */
   private void printNextStep(FitJob.Evaluation evaluation, List<Warning> warnings) {
-    screen.line("Report  " + Screen.program() + " report " + SafeText.shellWord(directory));
+    screen.line("Report  " + reportCommand());
     screen.line("");
     Optional<Warning> failure = FitSummary.first(warnings, Warning.Kind.FAILED_FIT);
     if (failure.isPresent()) {
@@ -210,18 +254,17 @@ public final class FitOutput extends TrainOutput {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (evaluation.determined()) {
       screen.line("Next, silence some neurons; each effect gets a verdict:");
-      printSilenceCommand("10%", evaluation);
+      screen.line("  " + silenceCommand("10%", evaluation));
     } else {
       screen.line("Next, look at the figure and the report.");
     }
   }
 
-  /** Prints the command that silences some neurons soon after the event that the trials are aligned to. */
-  public void printSilenceCommand(String neurons, FitJob.Evaluation evaluation) {
-    screen.line(
-        "  %1$s perturb %2$s --silence %3$s --from %4$s+200ms --to %4$s+400ms%5$s".formatted(
-            Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), evaluation.trials().names().getFirst(),
-            format == Format.PDF ? "" : " --format " + format.extension()));
+  /** The command that silences some neurons soon after the event that the trials are aligned to. */
+  public String silenceCommand(String neurons, FitJob.Evaluation evaluation) {
+    return "%1$s perturb %2$s --silence %3$s --from %4$s+200ms --to %4$s+400ms%5$s".formatted(
+        Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), evaluation.trials().names().getFirst(),
+        format == Format.PDF ? "" : " --format " + format.extension());
   }
 
   @Override

@@ -45,7 +45,7 @@ final class FitSummary {
         seconds(timing.startS() + timing.rows() * timing.binWidthS()), SafeText.printableWords(started.trials().event()));
   }
 
-  private static String counted(int count, String noun) {
+  static String counted(int count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
@@ -71,11 +71,6 @@ final class FitSummary {
     Optional<Warning> doubt = first(warnings, Warning.Kind.UNDETERMINED_WEIGHTS);
     Optional<SingleTrialScore> singleTrials = evaluation.comparison().flatMap(CompareJob.Result::singleTrials);
     printConnectivity(singleTrials, doubt, first(warnings, Warning.Kind.FAILED_FIT).isPresent(), screen);
-    // Without a score, these notes would repeat the doubt. A screen that is not brief has printed them.
-    if ((doubt.isEmpty() || singleTrials.isPresent()) && screen.isBrief()) {
-      warnings.stream().filter(warning -> warning.kind() == Warning.Kind.COUPLINGS)
-          .forEach(warning -> screen.text("  Note: " + Screen.withFlags(warning.message())));
-    }
   }
 
   private static void printSessions(CompareJob.Result comparison, Screen screen) {

@@ -29,6 +29,8 @@ public class JobConsole implements JobListener, AutoCloseable {
   public final Screen screen;
   private final ProgressDisplay progress;
   private final List<Warning> pending = new ArrayList<>();
+  /** The warnings that only the log has so far, because the result is brief. */
+  private final List<Warning> unseen = new ArrayList<>();
   private @Nullable StopSignal stop;
 
   public JobConsole(Screen screen) {
@@ -67,9 +69,21 @@ public class JobConsole implements JobListener, AutoCloseable {
   public final synchronized void warn(Warning warning) {
     if (warning.kind() == Warning.Kind.RUN || !screen.isRead()) {
       screen.notice(Screen.withFlags(warning.message()));
-    } else {
-      pending.add(warning);
+      return;
     }
+    pending.add(warning);
+    if (screen.isBrief() && (warning.kind() == Warning.Kind.SILENT_NETWORK || warning.kind() == Warning.Kind.SYNCHRONY)) {
+      screen.notice(Screen.withFlags(warning.message())); // nobody should wait for the end of such a training
+    } else if (screen.isBrief()) {
+      unseen.add(warning);
+    }
+  }
+
+  /** Returns the warnings that a brief result must account for. Otherwise they are printed when this console is closed. */
+  public final synchronized List<Warning> takeUnseen() {
+    List<Warning> taken = List.copyOf(unseen);
+    unseen.clear();
+    return taken;
   }
 
   /** Removes the progress bar, and prints the warnings that have waited for the text of their step. */
@@ -164,5 +178,8 @@ public class JobConsole implements JobListener, AutoCloseable {
   public void close() {
     handleSignals(false);
     endStep();
+    if (screen.isBrief()) {
+      takeUnseen().forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
+    }
   }
 }

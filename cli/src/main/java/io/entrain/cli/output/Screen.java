@@ -5,8 +5,6 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.OptionNames;
-import java.io.Console;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -15,20 +13,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Standard output and error of a long-running command. On a terminal, a progress bar can be shown below the lines; it moves down when a
- * line is printed. If the user wants JSON, standard output has only results, one object a line. Thread-safe.
+ * line is printed. If the user wants JSON, standard output has only results, one object a line. If the user wants a
+ * {@link BriefResult}, standard output has only that, and the lines go to a log. Thread-safe.
  */
 public final class Screen {
   /** Beginning of lines that show the progress. */
   public static final String PROGRESS = "... ";
 
   /** Columns of a terminal. */
-  private static final int WIDTH = 80;
+  static final int WIDTH = 80;
 
   /** Longer details are sentences, not rows of a table. */
   private static final int MAX_TABLE_WIDTH = 100;
@@ -44,8 +45,16 @@ public final class Screen {
   private String bar = "";
   private boolean progressAsJson;
   private boolean background;
-  /** File for lines that only experts need; null: they are printed like others. */
-  private @Nullable Path details;
+  private boolean brief;
+  private boolean styled;
+  private @Nullable Path log;
+  /** The lines that wait until the log has a directory. */
+  private final List<String> unlogged = new ArrayList<>();
+
+  /** The forms in which a command can print its result. */
+  public enum Form {
+    BRIEF, TEXT, JSON
+  }
 
   /** {@code interactive}: whether {@code out} is a terminal that supports a progress bar. */
   public Screen(PrintWriter out, PrintWriter err, boolean interactive) {
@@ -64,18 +73,15 @@ public final class Screen {
     return json ? new Screen(out, err, false, true) : of(out, err);
   }
 
-  /** Since Java 25, {@code System.console()} is null again if standard input or output is not a terminal. */
-  @SuppressWarnings("SystemConsoleNull")
   public static Screen of(PrintWriter out, PrintWriter err) {
-    Console console = System.console();
-    boolean terminal = console != null && console.isTerminal();
-    return new Screen(out, err, terminal && understandsEscapeSequences());
+    return new Screen(out, err, Terminal.understandsEscapeSequences());
   }
 
-  /** The classic console of Windows would show them as text. It sets none of these variables, unlike newer terminals. */
-  private static boolean understandsEscapeSequences() {
-    return !"dumb".equals(System.getenv("TERM"))
-        && (File.separatorChar == '/' || Stream.of("WT_SESSION", "TERM_PROGRAM", "TERM").anyMatch(System.getenv()::containsKey));
+  /** Chooses the form for a command that has a brief one, and returns this screen. {@code form}: null for brief in a terminal only. */
+  public synchronized Screen inForm(@Nullable Form form, Map<String, String> environment) {
+    brief = form == null ? interactive : form == Form.BRIEF;
+    styled = interactive && Terminal.allowsStyles(environment);
+    return this;
   }
 
   /** The output of a job that a node runs. {@code lines} receives those of standard output and error. */
@@ -121,57 +127,81 @@ public final class Screen {
     return interactive;
   }
 
-  /** Prints a line of the command's output, for people: not if they want JSON. */
+  /** Prints a line of the command's output, for people: not if they want JSON, and only to the log if they want a brief result. */
   public synchronized void line(String text) {
-    if (!json) {
+    if (brief) {
+      unlogged.add(text);
+      writeLog();
+    } else if (!json) {
       print(out, text);
     }
   }
 
-  /**
-   * From now on, writes lines that only experts need to a file instead of a terminal, for people who begin. Without a terminal, they stay
-   * where programs look for them.
-   */
-  public synchronized void keepDetailsIn(Path file) {
-    details = interactive ? file : null;
+  /** Prints a line that people must see in every form. */
+  synchronized void lineInEveryForm(String text) {
+    line(text);
+    if (brief) {
+      print(out, text);
+    }
   }
 
-  /** Whether details are kept in a file, so that the terminal shows only what everybody understands. */
+  /** Whether the result is brief, and the lines go to a log. */
   synchronized boolean isBrief() {
-    return details != null;
+    return brief;
   }
 
-  /** Prints a line that only experts need, or adds it to the file for them. */
-  public synchronized void detail(String text) {
-    Path file = details;
-    if (file == null) {
-      (text.length() > MAX_TABLE_WIDTH ? lines(text) : List.of(text)).forEach(this::line);
+  /** Appends the earlier and all further lines to this file, if the result is brief. The directory must exist. */
+  public synchronized void logTo(Path file) {
+    log = file;
+    writeLog();
+  }
+
+  private void writeLog() {
+    Path file = log;
+    if (file == null || unlogged.isEmpty()) {
       return;
     }
     try {
-      Files.writeString(file, text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.write(file, unlogged, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      details = null;
+      brief = false;
       notice(IoFailures.writing(file, e).getMessage() + "; its lines are printed here");
-      detail(text);
+      unlogged.forEach(this::line);
     }
+    unlogged.clear();
+  }
+
+  /** Prints a result, and where its details are, if the user wants the brief form. */
+  public synchronized void brief(Supplier<BriefResult> result) {
+    if (brief) {
+      BriefResult shown = result.get();
+      shown.link("Details", Objects.requireNonNull(log));
+      shown.lines(styled).forEach(line -> print(out, line));
+    }
+  }
+
+  /** Prints a row of a table as it is, or longer sentences as {@link #text} does. */
+  public synchronized void detail(String text) {
+    (text.length() > MAX_TABLE_WIDTH && !brief ? lines(text) : List.of(text)).forEach(this::line);
   }
 
   /** Prints sentences. On a terminal, lines are broken between words, and all have the indentation of the first. */
   public synchronized void text(String sentences) {
-    lines(sentences).forEach(this::line);
+    (brief ? List.of(sentences) : lines(sentences)).forEach(this::line);
   }
 
   private List<String> lines(String sentences) {
-    if (!interactive) {
-      return List.of(sentences);
-    }
+    return interactive ? wrap(sentences, WIDTH) : List.of(sentences);
+  }
+
+  /** Breaks lines between words. All lines have the indentation of the first. */
+  static List<String> wrap(String sentences, int width) {
     List<String> lines = new ArrayList<>();
     String words = sentences.stripLeading();
     String indent = " ".repeat(sentences.length() - words.length());
     StringBuilder line = new StringBuilder();
-    for (String word : words.split(" ")) {
-      if (indent.length() + line.length() + 1 + word.length() > WIDTH && !line.isEmpty()) {
+    for (String word : words.split(" (?!%|Hz)")) {
+      if (indent.length() + line.length() + 1 + word.length() > width && !line.isEmpty()) {
         lines.add(indent + line);
         line.setLength(0);
       }

@@ -1,5 +1,6 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.output.BriefResult.Tone;
 import io.entrain.job.TestJob;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.InputBalance;
@@ -77,6 +78,22 @@ public final class TestOutput extends JobConsole {
                   text(heldOut.own()), TestCorrelations.Summary.of(heldOut.others()).mean())));
       correlations.counts().ifPresent(counts -> screen.detail("  correlation of spike counts: " + RunText.correlations(counts)));
     }
+  }
+
+  /** The brief result of a network with one task, which has learned generated targets. */
+  public BriefResult brief(TestResults results) {
+    TestCorrelations correlations = results.correlations().getFirst();
+    BriefResult brief = new BriefResult(
+        "After %s, the mean currents follow their targets with r = %s.".formatted(
+            FitSummary.counted(results.checkpointLoop(), "loop"), RunText.number("%.2f", mean(correlations.meanOfTrials()))));
+    brief.finding(
+        "Single trials", "r = " + RunText.number("%.2f", mean(correlations.singleTrials())), Tone.PLAIN, "mean over neurons and trials");
+    brief.finding(
+        "Explained variance", FitBrief.percent(correlations.explainedShare(), Double.NaN), Tone.PLAIN,
+        "of the targets, in " + results.trials() + " trials with frozen weights");
+    brief.finding("Firing rate", RunText.number("%.1f Hz", results.tasks().getFirst().meanRateHz()), Tone.PLAIN, "mean over neurons");
+    takeUnseen().forEach(warning -> brief.note(warning.message()));
+    return brief;
   }
 
   /** The result of one task without a perturbation as JSON; most fields have the names of datasets in {@code test.h5}. */

@@ -47,9 +47,6 @@ public class TrainOutput extends JobConsole {
     handleSignals(true);
     request = started.request();
     screen.detail(RunText.loopHeader(isValidated()));
-    if (command == null && screen.isBrief()) {
-      screen.line(TrainingView.HEADER);
-    }
   }
 
   private boolean isValidated() {
@@ -60,9 +57,6 @@ public class TrainOutput extends JobConsole {
   public final void loopCompleted(LoopSummary summary) {
     if (command == null || summary.validation() != null) {
       screen.detail(RunText.loop(summary, isValidated()));
-    }
-    if (command == null && screen.isBrief() && TrainingView.shows(summary)) {
-      screen.line(TrainingView.line(summary));
     }
     if (command == null && !screen.isRead()) {
       screen.result(LoopView.of(summary));
@@ -89,7 +83,7 @@ public class TrainOutput extends JobConsole {
       return ExitCode.OK;
     }
     String where = loops.isEmpty() ? "before the first loop" : "after loop " + loops.getLast().loop() + "; its checkpoint is saved";
-    screen.line(
+    screen.lineInEveryForm(
         "stopped " + where + "; to continue: " + (command == null ? resumption(run, result.backend(), shards, loops.size()) : command));
     return ExitCode.INTERRUPTED;
   }

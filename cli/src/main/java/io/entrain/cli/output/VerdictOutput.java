@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -33,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints a row with a verdict for each group of neurons that a perturbation may affect, and draws their rates. */
 public final class VerdictOutput extends JobConsole {
+  /** The log that has all lines if the result is brief. */
+  static final String LOG = "perturb.log";
+
   private static final int MAX_SESSION_ROWS = 20;
   private static final int MAX_NAMES = 8;
 
@@ -70,7 +74,13 @@ public final class VerdictOutput extends JobConsole {
       return;
     }
     try (VerdictOutput console = new VerdictOutput(screen, request.directory(), format)) {
-      PerturbJob.run(request, contexts.of(console));
+      List<PerturbJob.Effect> effects = PerturbJob.run(request, contexts.of(console)).effects();
+      console.endStep();
+      screen.brief(() -> {
+        BriefResult brief = EffectsBrief.of(effects, console.takeUnseen());
+        brief.link(format == null ? "Tables" : "Figures", folderOf(effects.getFirst().files().getFirst()));
+        return brief;
+      });
     }
   }
 
@@ -78,15 +88,9 @@ public final class VerdictOutput extends JobConsole {
   public void report(JobEvent event) {
     PerturbJob.Effect effect = (PerturbJob.Effect) event;
     PerturbationResults results = effect.results();
-    TimeBins bins = results.bins();
-    double originMs = effect.recorded().map(RecordedTrials::startMs).orElse(0.0);
-    double fromS = Math.rint(originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING))) / 1000;
-    double toS = Math.rint(originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING))) / 1000;
     endStep();
-    screen.text(
-        "%s, %s to %s s after %s: %s, %d pairs of trials of each task".formatted(
-            effect.title(), ValueText.plain(fromS), ValueText.plain(toS),
-            effect.recorded().map(RecordedTrials::event).orElse("the stimulus"), PerturbationOutput.changed(results), results.trials()));
+    screen.logTo(directory.resolve(LOG));
+    screen.text("%s, %d pairs of trials of each task".formatted(subject(effect), results.trials()));
     table(effect.verdicts()).lines().forEach(screen::line);
     screen.text(
         "The 95 % interval of sampling noise leaves out the errors of the model."
@@ -108,9 +112,33 @@ public final class VerdictOutput extends JobConsole {
     }
     screen.result(
         new Fields(
-            results.choice().change().text(), fromS, toS, results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
+            results.choice().change().text(), edgeS(effect, results.bins().during()), edgeS(effect, results.bins().after()),
+            results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
             effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
             results.recoveryDraws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
+  }
+
+  /** The folder of a result, with the data directory as the user has named it. */
+  static Path folderOf(Path result) {
+    return Objects.requireNonNull(result.getParent());
+  }
+
+  /** What was perturbed, and when. */
+  static String subject(PerturbJob.Effect effect) {
+    return "%s, %s s after %s: %s".formatted(
+        effect.title(), period(effect), effect.recorded().map(RecordedTrials::event).orElse("the stimulus"),
+        PerturbationOutput.changed(effect.results()));
+  }
+
+  /** The seconds in which it was perturbed, such as {@code 0.1 to 0.4}. */
+  static String period(PerturbJob.Effect effect) {
+    TimeBins bins = effect.results().bins();
+    return ValueText.plain(edgeS(effect, bins.during())) + " to " + ValueText.plain(edgeS(effect, bins.after()));
+  }
+
+  /** The beginning of a bin, in seconds after the event that the recorded trials are aligned to. */
+  private static double edgeS(PerturbJob.Effect effect, int bin) {
+    return Math.rint(effect.recorded().map(RecordedTrials::startMs).orElse(0.0) + effect.results().bins().edgeMs(bin)) / 1000;
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {
@@ -162,7 +190,7 @@ public final class VerdictOutput extends JobConsole {
     }
   }
 
-  private static String controls(PerturbationResults results) {
+  static String controls(PerturbationResults results) {
     ToDoubleFunction<Function<TaskEffects, Effect>> meanHz = set -> results.tasks().stream().map(set)
         .mapToDouble(effect -> effect.in(TimeBins.Period.DURING).changeHz().mean()).average().orElseThrow();
     DoubleSummaryStatistics controls = IntStream.range(0, results.controls().size())

@@ -1,6 +1,5 @@
 package io.entrain.cli.output;
 
-import java.io.Console;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -33,14 +32,12 @@ public final class VisibleWriter extends PrintWriter {
    * The encoding for standard output or error: that of a terminal, and UTF-8 for files and pipes. The JVM gives a stream another encoding
    * than the native one only if it is a console, or if the user asks for it.
    */
-  @SuppressWarnings("SystemConsoleNull") // since Java 25, it is null again without a terminal
   public static Charset charsetOf(PrintStream stream) {
     Charset own = stream.charset();
     if (own.equals(StandardCharsets.UTF_8) || !own.equals(Charset.forName(System.getProperty("native.encoding"), own))) {
       return own;
     }
-    Console console = System.console();
-    return console != null && console.isTerminal() ? own : StandardCharsets.UTF_8;
+    return Terminal.isPresent() ? own : StandardCharsets.UTF_8;
   }
 
   @Override

@@ -2,11 +2,17 @@ package io.entrain.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.Screen.Form;
+import io.entrain.job.Warning;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScreenTest {
   private static final String ERASE = "\r\u001b[2K";
@@ -75,19 +81,54 @@ class ScreenTest {
     assertThat(out.toString().lines()).hasSize(1);
   }
 
+  private static BriefResult answer() {
+    return new BriefResult("The answer.");
+  }
+
   @Test
-  void shouldKeepDetailsInAFileOnlyInATerminal(@TempDir Path folder) {
-    Path file = folder.resolve("details");
-    Screen terminal = screen(true);
-    terminal.detail("printed");
-    terminal.keepDetailsIn(file);
-    terminal.detail("one");
-    terminal.detail("two");
-    assertThat(out.toString()).isEqualTo("printed" + System.lineSeparator());
-    assertThat(file).content().isEqualToNormalizingNewlines("one\ntwo\n");
-    Screen pipe = screen(false);
-    pipe.keepDetailsIn(file);
-    pipe.detail("three");
-    assertThat(out.toString()).contains("three");
+  void shouldLogEveryLineOfABriefResult(@TempDir Path folder) {
+    Path log = folder.resolve("log");
+    String sentences = "word ".repeat(40).strip();
+    Screen terminal = screen(true).inForm(null, Map.of("NO_COLOR", "1"));
+    terminal.text(sentences);
+    terminal.logTo(log);
+    terminal.lineInEveryForm("stopped");
+    terminal.brief(ScreenTest::answer);
+    assertThat(out.toString().lines()).containsExactly("stopped", "The answer.", "", "Details  " + log);
+    assertThat(log).content().isEqualToNormalizingNewlines(sentences + "\nstopped\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, , true, true", "true, TEXT, false, false", "false, , false, false", "false, BRIEF, true, false"})
+  void shouldBeBriefInATerminalAndStyledOnlyThere(boolean terminal, Form form, boolean brief, boolean bold, @TempDir Path folder) {
+    Screen screen = screen(terminal).inForm(form, Map.of("NO_COLOR", ""));
+    screen.logTo(folder.resolve("log"));
+    screen.line("a line");
+    screen.brief(ScreenTest::answer);
+    assertThat(out.toString()).contains(brief ? "The answer." : "a line").doesNotContain(brief ? "a line" : "The answer.");
+    assertThat(out.toString().contains("\u001b[1m")).isEqualTo(bold);
+    assertThat(Files.exists(folder.resolve("log"))).isEqualTo(brief);
+  }
+
+  @Test
+  void shouldPrintAllLinesIfTheLogCannotBeWritten(@TempDir Path folder) {
+    Screen screen = screen(false).inForm(Form.BRIEF, Map.of());
+    screen.line("one");
+    screen.logTo(folder.resolve("missing/log"));
+    screen.line("two");
+    assertThat(out.toString().lines()).containsExactly("one", "two");
+    assertThat(err.toString()).contains("its lines are printed here");
+  }
+
+  @Test
+  void shouldShowWarningsThatNoBriefResultHasTaken(@TempDir Path folder) {
+    Screen screen = screen(false).inForm(Form.BRIEF, Map.of());
+    screen.logTo(folder.resolve("log"));
+    try (JobConsole console = new JobConsole(screen)) {
+      console.warn(new Warning(Warning.Kind.EVENTS, "an event is missing"));
+      console.warn(new Warning(Warning.Kind.SILENT_NETWORK, "nothing fires"));
+      assertThat(err.toString().lines()).containsExactly("entrain: nothing fires");
+    }
+    assertThat(err.toString().lines()).containsExactly("entrain: nothing fires", "entrain: an event is missing");
   }
 }
