@@ -97,6 +97,9 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
               OperationCommand.Stop.class, OperationCommand.Cancel.class),
           new Group("Installation", VerifyCommand.class, DevicesCommand.class, Completion.class));
 
+  /** The width of the help without a terminal, and in a wide one. */
+  static final int MAX_HELP_WIDTH = 100;
+
   private static final int NAME_WIDTH = 17;
   private static final int INDENT = 2;
 
@@ -164,7 +167,19 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
     if (help.footerHeading().isEmpty()) {
       help.footerHeading("%nExample:%n");
     }
+    help.sectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, EntrainCommand::footer);
     HelpSections.addTo(command);
+  }
+
+  /** Indented lines are commands. They are not wrapped in a narrow terminal, so that they can be copied. */
+  private static String footer(Help help) {
+    UsageMessageSpec usage = help.commandSpec().usageMessage();
+    StringBuilder text = new StringBuilder();
+    for (String line : usage.footer()) {
+      int width = line.startsWith(" ") ? MAX_HELP_WIDTH : usage.width();
+      Help.join(help.ansi(), width, usage.adjustLineBreaksForWideCJKCharacters(), new String[] {line}, text);
+    }
+    return text.toString();
   }
 
   /** {@code all}: whether each command is described, and not only those of the main path. */

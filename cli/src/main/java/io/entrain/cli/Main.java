@@ -1,6 +1,9 @@
 package io.entrain.cli;
 
+import static io.entrain.cli.EntrainCommand.MAX_HELP_WIDTH;
+
 import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.Terminal;
 import io.entrain.cli.output.TerminationSignals;
 import io.entrain.cli.output.VisibleWriter;
 import io.entrain.simulation.KernelWarmUp;
@@ -17,8 +20,9 @@ import picocli.CommandLine;
 
 /** Entry point of the {@code entrain} command. */
 public final class Main {
-  private static final int HELP_WIDTH = 100;
+  private static final int MIN_HELP_WIDTH = 60;
   private static final int OPTION_WIDTH = 34;
+  private static final int NARROW_OPTION_WIDTH = 20;
 
   private Main() {}
 
@@ -67,8 +71,10 @@ public final class Main {
     line.setErr(new VisibleWriter(err, err.charset()));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.registerConverter(Path.class, FileNames::parse);
-    line.setUsageHelpLongOptionsMaxWidth(OPTION_WIDTH);
-    line.setUsageHelpWidth(HELP_WIDTH);
+    boolean asksForHelp = Stream.of(args).anyMatch(word -> word.equals("help") || word.equals("--help") || word.equals("-h"));
+    int columns = asksForHelp ? Terminal.columns().orElse(MAX_HELP_WIDTH) : MAX_HELP_WIDTH;
+    line.setUsageHelpWidth(Math.clamp(columns, MIN_HELP_WIDTH, MAX_HELP_WIDTH));
+    line.setUsageHelpLongOptionsMaxWidth(columns < MAX_HELP_WIDTH ? NARROW_OPTION_WIDTH : OPTION_WIDTH);
     line.setParameterExceptionHandler((e, _) -> ErrorReport.usage(e));
     line.setExecutionExceptionHandler((e, _, _) -> ErrorReport.failure(e, line));
     Optional<String> problem = FileNames.problem(args);
