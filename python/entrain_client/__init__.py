@@ -8,7 +8,8 @@
     network.plot()
     effect = network.perturb(40, silence="area == 'A'")
 
-Indices of neurons, tasks and trials count from 0, and loops from 1. Join and select tables by their columns ``unit_id`` and ``condition``.
+Indices of neurons, conditions and trials count from 0, and loops from 1. Join and select tables by their columns ``unit_id`` and
+``condition``.
 """
 
 from .cluster import Cluster, Run, connect

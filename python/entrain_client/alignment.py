@@ -1,4 +1,4 @@
-"""How the times, tasks and neurons of a network correspond to those of the recording that it has learned."""
+"""How the times, conditions and neurons of a network correspond to those of the recording that it has learned."""
 
 import functools
 import hashlib
@@ -25,7 +25,7 @@ class Alignment(NamedTuple):
 
     ``names``: the keys of the units, if these were no numbers. ``hidden``: the number of hidden neurons, which follow the units.
     ``sessions``: the session of each unit, if they are named. ``directory``: that of the network. ``conditions``: a table with a row for
-    each task, and the columns of the trials that define it.
+    each condition, and the columns of the trials that define it.
     """
 
     start_s: float = 0.0
@@ -47,7 +47,7 @@ class Alignment(NamedTuple):
         return round(1000 * (time_s - self.start_s), 6)
 
     def task_names(self, tasks: int) -> List[str]:
-        """The names of the conditions, or numbers from 1 if there are none. Perturbations leave out the last, stimulated tasks."""
+        """The names of the conditions, or numbers from 1 if there are none. Perturbations leave out the last, stimulated conditions."""
         if self.tasks is not None and (len(self.tasks) == tasks or len(self.tasks) == tasks + self._stimulated_tasks()):
             return self.tasks[:tasks]
         return [f"task {task + 1}" for task in range(tasks)]
@@ -240,7 +240,7 @@ def _hidden_rows(neurons: Record) -> Set[int]:
 
 
 def _conditions(source: h5py.File) -> Record:
-    """For each task of a converted recording, the values of the columns ``by``. Empty unless each task has trials."""
+    """For each condition of a converted recording, the values of the columns ``by``. Empty unless each condition has trials."""
     trials = source.get("trial_attributes", {})
     tasks = read_cells(trials["task"].asstr()[:]) if "task" in trials else np.empty(0)
     numbers, first = np.unique(np.nan_to_num(tasks), return_index=True)

@@ -82,7 +82,7 @@ class CrossValidation:
     ``release`` is the version of Entrain that made the fit. Results that were stored before 0.7.0 lack it, and ``checked``.
     The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
-    ``ablation`` is the mean of :attr:`FittedNetwork.ablation` over the fits, and ``stimulations`` that of the scores of each stimulation.
+    ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
     Each of the ``warnings`` has a ``kind`` and a ``message``.
     """
 

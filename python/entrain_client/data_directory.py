@@ -81,9 +81,9 @@ class Experiment:
     ) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
-        ``rates``, ``targets``: recorded activity to learn, in Hz or as currents: files, or arrays with the shape (time, neurons) or (tasks,
-        time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network then gets
-        its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
+        ``rates``, ``targets``: recorded activity to learn, in Hz or as currents: files, or arrays with the shape (time, neurons) or
+        (conditions, time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network
+        then gets its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
 
         An array is saved in the data directory, so that :meth:`sweep` can use it.
         """
@@ -133,7 +133,7 @@ class Experiment:
     def test(
         self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any
     ) -> Union[TestResults, PerturbationResults]:
-        """Simulates trials with frozen weights (by default, one of each task) and returns the results.
+        """Simulates trials with frozen weights (by default, one of each condition) and returns the results.
 
         ``neurons``: the neurons whose currents are recorded, or ``"all"``; by default, the first ``example_neurons``, and some that
         figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.
@@ -391,15 +391,15 @@ class Experiment:
         return checkpoints.covariance(self.directory, manifest, neuron)
 
     def targets(self) -> np.ndarray:
-        """Target currents, (tasks, time, neurons), in units of the threshold; NaN for neurons that are not trained."""
+        """Target currents, (conditions, time, neurons), in units of the threshold; NaN for neurons that are not trained."""
         return self._table("utarg")
 
     def stimulus(self) -> np.ndarray:
-        """External stimulus, (tasks, steps, neurons), in units of the threshold."""
+        """External stimulus, (conditions, steps, neurons), in units of the threshold."""
         return self._table("X_stim")
 
     def rates(self) -> np.ndarray:
-        """Recorded rates that the targets were computed from, (tasks, time, neurons), in Hz."""
+        """Recorded rates that the targets were computed from, (conditions, time, neurons), in Hz."""
         return self._table("rates")
 
     def _table(self, name: str) -> np.ndarray:

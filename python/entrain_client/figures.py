@@ -82,7 +82,7 @@ def population_raster(
 
 
 def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str], ax: Any, event: str = "the event") -> Figure:
-    """A heat map for each task, with the neurons sorted by the time of their peak in the first one."""
+    """A heat map for each condition, with the neurons sorted by the time of their peak in the first one."""
     order = np.argsort(tasks[0].argmax(axis=0), kind="stable")
     width = times_s[1] - times_s[0] if len(times_s) > 1 else 1
     extent = (times_s[0], times_s[-1] + width, len(order), 0)
@@ -99,7 +99,7 @@ def effect(
     times_s: np.ndarray, rates_hz: np.ndarray, changes_hz: np.ndarray, errors_hz: np.ndarray, names: Sequence[str], which: str, event: str,
     during_s: Optional[Tuple[float, float]], title: str, ax: Any, recovery: Optional[Tuple[np.ndarray, np.ndarray]] = None,
 ) -> Figure:
-    """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each task.
+    """The mean rate of the neurons that ``which`` names, with and without the perturbation, for each condition.
 
     ``recovery``: its course and standard error, for a further panel.
     """
@@ -125,7 +125,7 @@ def effect(
 
 
 def _with_shared_rates(tasks: int, size: Tuple[float, float]) -> np.ndarray:
-    """New axes for the rates in each task, and one with another scale."""
+    """New axes for the rates in each condition, and one with another scale."""
     axes: np.ndarray = plt.subplots(1, tasks + 1, figsize=size, sharex=True, layout="constrained")[1]
     for axis in axes[1:-1]:
         axis.sharey(axes[0])
@@ -149,7 +149,7 @@ def trajectories(
     times_s: np.ndarray, model: np.ndarray, recorded: np.ndarray, variance: np.ndarray, names: Sequence[str], label: str, ax: Any,
     event: str = "the event",
 ) -> Figure:
-    """Two principal components against each other and over time. ``model`` and ``recorded`` are (tasks, time, components)."""
+    """Two principal components against each other and over time. ``model`` and ``recorded`` are (conditions, time, components)."""
     figure, ((plane, *courses),) = _axes(plt.subplots(1, 3, figsize=(12, 3.8), layout="constrained")[1] if ax is None else ax, 1, 3, (0, 0))
     components = [f"PC {number} ({share:.0%} of the variance), Hz" for number, share in enumerate(variance, 1)]
     for task, name in enumerate(names):

@@ -15,7 +15,7 @@ from .results import long_table
 class Prediction:
     """The PSTHs of a network and of the recorded trials that it was scored on. Both are smoothed in the same way.
 
-    ``model_hz`` and ``recorded_hz`` (tasks, time, neurons): the rates; NaN where a neuron was not observed. ``held_out``: whether the
+    ``model_hz`` and ``recorded_hz`` (conditions, time, neurons): the rates; NaN where a neuron was not observed. ``held_out``: whether the
     recorded trials are held-out ones, and not all trials. ``times_s`` (time): the beginning of each bin in seconds after the alignment
     event. ``task_names``: the conditions. ``unit_ids``: the id of each neuron in the recording.
     """
@@ -35,7 +35,7 @@ class Prediction:
         return f"rates of {len(self.unit_ids)} neurons in {len(self.task_names)} conditions, {len(self.times_s)} bins"
 
     def to_pandas(self) -> Any:
-        """A DataFrame with a row for each task, time and neuron: ``model_hz`` and ``recorded_hz``. Needs pandas."""
+        """A DataFrame with a row for each condition, time and neuron: ``model_hz`` and ``recorded_hz``. Needs pandas."""
         neurons = np.arange(len(self.unit_ids))
         return long_table(
             self.task_names, self.times_s, neurons, self.unit_ids, self._alignment, model_hz=self.model_hz, recorded_hz=self.recorded_hz)

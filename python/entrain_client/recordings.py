@@ -31,8 +31,9 @@ _STIMULATIONS = "comparison-stimulations.csv"
 class Recording:
     """A recording that was cut into trials by :func:`convert`.
 
-    ``rates_hz`` (tasks, time, neurons): mean rates of the trials of each task. ``times_s`` (time): the beginning of each bin, after the
-    event. ``tasks``: what the trials of each task have in common. ``neurons`` and ``trials``: records with an array for each column.
+    ``rates_hz`` (conditions, time, neurons): mean rates of the trials of each condition. ``times_s`` (time): the beginning of each bin,
+    after the event. ``tasks``: what the trials of each condition have in common. ``neurons`` and ``trials``: records with an array for each
+    column.
     ``unit_ids``: the id of each neuron.
     ``warnings``: those of the conversion, each with a ``kind`` and a ``message``. They name the units and trials that were dropped
     although no filter expression excludes them.
@@ -63,7 +64,7 @@ class Recording:
         return f"{neurons} neurons, {tasks} tasks, {rows} bins from {self.times_s[0]:g} s ({self.file})"
 
     def to_pandas(self) -> Any:
-        """A DataFrame with a row for each task, time and neuron: ``rate_hz``. Needs pandas."""
+        """A DataFrame with a row for each condition, time and neuron: ``rate_hz``. Needs pandas."""
         aligned = alignment.Alignment(sessions=self.neurons.get("session"))
         return long_table(self.tasks, self.times_s, np.arange(len(self.unit_ids)), self.unit_ids, aligned, rate_hz=self.rates_hz)
 
@@ -124,7 +125,7 @@ class Recording:
         return self._sessions if session is None else [name]
 
     def plot(self, ax: Any = None) -> Any:
-        """Draws the rates of all neurons, sorted by the time of their peak, on an axes for each task. Needs Matplotlib."""
+        """Draws the rates of all neurons, sorted by the time of their peak, on an axes for each condition. Needs Matplotlib."""
         from . import figures
 
         return figures.recorded_rates(self.rates_hz, self.times_s, self.tasks, ax, self._event)
@@ -450,7 +451,8 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    noise-corrected R² 98.3 % (baseline 96.5 %, denoised baseline 99.1 %)
+    network minus denoised baseline: +0.2 ± 0.5 points
+    noise-corrected R² 99.2 % (baseline 96.5 %, denoised baseline 99.1 %)
     """
     given: Dict[str, object] = {
         "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,

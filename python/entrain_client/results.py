@@ -27,10 +27,10 @@ _NO_RECOVERY = "There is no recovery to measure, because the conditions do not d
 class TestResults:
     """The content of ``test.h5``. Arguments and axes called ``neuron`` take the number of a tested neuron in the network.
 
-    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (tasks,
-    trials, time, M) and ``targets`` (tasks, time, M): synaptic currents in units of the threshold. ``rates_hz`` (tasks, time, M): recorded
-    rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (tasks, N): correlation
-    of the current of every neuron of the network with its target, in single trials and for the mean over trials.
+    ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (conditions,
+    trials, time, M) and ``targets`` (conditions, time, M): synaptic currents in units of the threshold. ``rates_hz`` (conditions, time, M):
+    recorded rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (conditions,
+    N): correlation of the current of every neuron of the network with its target, in single trials and for the mean over trials.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording.
@@ -96,7 +96,7 @@ class TestResults:
         return np.stack([self.psth(neuron, task) for neuron in self.neurons], axis=1)
 
     def to_pandas(self) -> Any:
-        """A DataFrame with a row for each task, time and tested neuron: the PSTH ``model_hz`` and ``target_hz``. Needs pandas."""
+        """A DataFrame with a row for each condition, time and tested neuron: the PSTH ``model_hz`` and ``target_hz``. Needs pandas."""
         model_hz = np.stack([self.psths(task) for task in range(self.tasks)])
         return long_table(
             self.task_names, self.times_s, self.neurons, self.unit_ids, self._alignment, model_hz=model_hz, target_hz=self.rates_hz)
@@ -133,18 +133,19 @@ class PerturbationResults:
     """What a perturbation changes. Means are those over pairs of trials with equal noise.
 
     ``name``: the name of its files. ``neurons``: the perturbed neurons. ``times_ms`` (time): centres of bins, ms after the end of the
-    stimulus. ``rates_hz``, ``change_hz`` and ``change_error_hz`` (tasks, time, neurons): rate of each neuron of the network without the
-    perturbation, its change, and the standard error of the change. ``mean_rate_hz``, ``mean_change_hz`` and ``mean_change_error_hz``
-    (tasks, time): the same on average over the other neurons, those that are not perturbed. ``beyond`` (tasks, sets, time): share of them
-    whose rate changed by more than three standard errors; sets are the perturbation, a sham that differs only in noise, and the controls.
-    ``period_beyond`` (tasks, sets, 3): the same before, during and after the perturbation; likewise ``period_change_hz``,
-    ``correlation_alone`` and ``correlation_changed``. ``half_time_ms`` (tasks): time until half of the effect is gone; infinite if it is
-    longer than the trial, NaN if there is none.
+    stimulus. ``rates_hz``, ``change_hz`` and ``change_error_hz`` (conditions, time, neurons): rate of each neuron of the network without
+    the perturbation, its change, and the standard error of the change. ``mean_rate_hz``, ``mean_change_hz`` and ``mean_change_error_hz``
+    (conditions, time): the same on average over the other neurons, those that are not perturbed. ``beyond`` (conditions, sets, time): share
+    of them whose rate changed by more than three standard errors; sets are the perturbation, a sham that differs only in noise, and the
+    controls.
+    ``period_beyond`` (conditions, sets, 3): the same before, during and after the perturbation; likewise ``period_change_hz``,
+    ``correlation_alone`` and ``correlation_changed``. ``half_time_ms`` (conditions): time until half of the effect is gone; infinite if it
+    is longer than the trial, NaN if there is none.
 
-    With several tasks, ``position`` (tasks, sets, time) is where the activity lies between the nearest other task (0) and where it is
-    without the perturbation (1), ``position_error`` its standard error, ``period_position`` the same before, during and after, and
-    ``other_task`` (tasks) that other task, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (tasks, sets): share of trials that
-    end nearer to another task.
+    With several conditions, ``position`` (conditions, sets, time) is where the activity lies between the nearest other condition (0) and
+    where it is without the perturbation (1), ``position_error`` its standard error, ``period_position`` the same before, during and after,
+    and ``other_task`` (conditions) that other condition, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (conditions, sets):
+    share of trials that end nearer to another condition.
 
     ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions with which the trials end, and its
     standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` and
@@ -268,7 +269,7 @@ class PerturbationResults:
         return re.sub(r" from -?[\d.]+ ms to -?[\d.]+ ms$", period, title)
 
     def to_pandas(self) -> Any:
-        """A DataFrame with a row for each task, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas.
+        """A DataFrame with a row for each condition, time and neuron: ``rate_hz``, ``change_hz`` and ``change_error_hz``. Needs pandas.
 
         Hidden neurons are left out.
         """
@@ -280,7 +281,7 @@ class PerturbationResults:
     def plot(self, ax: Any = None, *, neurons: Neurons = None) -> "Figure":
         """Draws a mean rate with and without the perturbation, its period, the verdicts, and the course of the recovery if there is one.
 
-        ``ax``: axes to draw on, one for each task, and perhaps one more for the recovery. ``neurons``: those to average, as rows of a
+        ``ax``: axes to draw on, one for each condition, and perhaps one more for the recovery. ``neurons``: those to average, as rows of a
         table, indices or a Boolean mask; by default all that are not perturbed. Only their mean has a band for its standard error. Needs
         Matplotlib; returns its figure.
         """
@@ -325,7 +326,7 @@ def _verdict_line(effect: Record) -> str:
 def long_table(
     tasks: Sequence[str], times_s: np.ndarray, neurons: np.ndarray, ids: np.ndarray, alignment: Alignment, **columns: np.ndarray
 ) -> Any:
-    """A DataFrame of arrays with the axes (tasks, time, neurons)."""
+    """A DataFrame of arrays with the axes (conditions, time, neurons)."""
     task, time, neuron = np.indices((len(tasks), len(times_s), len(neurons))).reshape(3, -1)
     labels = Record(task=np.array(tasks)[task], time_s=times_s[time], neuron=neurons[neuron], unit_id=ids[neuron])
     labels.update({name: values.ravel() for name, values in columns.items()}, condition=labels.task)

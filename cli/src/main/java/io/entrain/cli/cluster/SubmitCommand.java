@@ -90,7 +90,7 @@ public final class SubmitCommand extends ClientCommand {
       names = "--tasks",
       paramLabel = "T",
       converter = OptionConverters.Positive.class,
-      description = "With --init: number of tasks (default: 1).")
+      description = "With --init: number of conditions (default: 1).")
   private @Nullable Integer tasks;
 
   @Option(names = "--wait", description = "Show the progress until the run ends. Ctrl-C ends this command, but not the run.")

@@ -42,7 +42,7 @@ public final class AnalyseCommand extends BaseCommand {
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
       defaultValue = "" + AnalyseJob.DEFAULT_TRIALS,
-      description = "Number of trials of each task in which activity is measured; an even number (default: ${DEFAULT-VALUE}).")
+      description = "Number of trials of each condition in which activity is measured; an even number (default: ${DEFAULT-VALUE}).")
   private int trials;
 
   @Option(

@@ -103,7 +103,7 @@ public final class ConvertCommand extends BaseCommand {
         names = "--by",
         paramLabel = "COLUMN",
         split = ",",
-        description = "Columns of the trials. Trials with equal values are one condition, or task (default: all trials).")
+        description = "Columns of the trials. Trials with equal values are one condition (default: all trials).")
     private List<String> conditions = List.of();
 
     @Option(names = "--keep-trials", paramLabel = "EXPR", description = "Use only these trials, such as 'outcome == \"hit\"'.")

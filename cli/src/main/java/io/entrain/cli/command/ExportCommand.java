@@ -48,7 +48,7 @@ public final class ExportCommand extends BaseCommand {
       paramLabel = "K",
       converter = OptionConverters.Positive.class,
       defaultValue = "1",
-      description = "Task whose stimulus the network receives (default: ${DEFAULT-VALUE}).")
+      description = "Condition whose stimulus the network receives (default: ${DEFAULT-VALUE}).")
   private int task;
 
   @Option(

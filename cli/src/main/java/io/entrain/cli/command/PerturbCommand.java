@@ -72,7 +72,7 @@ public final class PerturbCommand extends BaseCommand {
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
       defaultValue = "" + PerturbationOptions.TRIALS,
-      description = "Number of pairs of trials of each task (default: ${DEFAULT-VALUE}).")
+      description = "Number of pairs of trials of each condition (default: ${DEFAULT-VALUE}).")
   private int trials;
 
   @Option(

@@ -53,7 +53,7 @@ public final class PlanCommand extends BaseCommand {
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
       defaultValue = "1",
-      description = "Number of tasks (default: ${DEFAULT-VALUE}).")
+      description = "Number of conditions (default: ${DEFAULT-VALUE}).")
   private int tasks;
 
   @Override

@@ -80,7 +80,7 @@ public final class SweepCommand extends BaseCommand {
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
       defaultValue = "" + SweepJob.DEFAULT_TRIALS,
-      description = "Number of test trials of each task, at least 2 (default: ${DEFAULT-VALUE}).")
+      description = "Number of test trials of each condition, at least 2 (default: ${DEFAULT-VALUE}).")
   private int trials;
 
   @Option(

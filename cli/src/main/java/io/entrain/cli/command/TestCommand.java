@@ -58,7 +58,7 @@ public final class TestCommand extends BaseCommand {
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Number of trials of each task (default: 1; 20 pairs of trials for a perturbation).")
+      description = "Number of trials of each condition (default: 1; 20 pairs of trials for a perturbation).")
   private @Nullable Integer trials;
 
   @Option(

@@ -74,7 +74,7 @@ public final class FitArguments {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Train for at most N loops (default: 10 to 50 for each task).")
+      description = "Train for at most N loops (default: 10 to 50 for each condition).")
   private @Nullable Integer loops;
 
   public FitSpec spec(@Nullable Integer fold, @Nullable Long seed) {

@@ -47,7 +47,7 @@ public final class PerturbationArguments {
 
   @Option(
       names = "--mix",
-      paramLabel = "TASK:SHARE,...",
+      paramLabel = "CONDITION:SHARE,...",
       description = "Show what the network does in a condition between those it has learned, such as \"left: 75%%, right: 25%%\".")
   @Nullable
   String mix;

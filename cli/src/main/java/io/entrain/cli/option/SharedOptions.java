@@ -181,13 +181,13 @@ public final class SharedOptions {
         paramLabel = "C",
         converter = OptionConverters.Positive.class,
         defaultValue = "1",
-        description = "Measure the correlation in every C-th loop of each task (default: ${DEFAULT-VALUE}).")
+        description = "Measure the correlation in every C-th loop of each condition (default: ${DEFAULT-VALUE}).")
     private int correlationInterval;
 
     @Option(
         names = {"-s", "--save-best"},
-        description = "Also keep the checkpoint with the highest correlation (with several tasks: their mean). With --validate-every, the "
-            + "explained variance in validation trials counts.")
+        description = "Also keep the checkpoint with the highest correlation (with several conditions: their mean). With "
+            + "--validate-every, the explained variance in validation trials counts.")
     private boolean saveBest;
 
     @Option(
@@ -227,7 +227,7 @@ public final class SharedOptions {
         paramLabel = "M",
         converter = OptionConverters.Positive.class,
         defaultValue = "" + TrainOptions.VALIDATION_TRIALS,
-        description = "Number of these trials, for each task (default: ${DEFAULT-VALUE}).")
+        description = "Number of these trials, for each condition (default: ${DEFAULT-VALUE}).")
     private int validateTrials;
 
     @Option(
