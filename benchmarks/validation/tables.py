@@ -44,10 +44,8 @@ class Effect:
 
 @dataclass(frozen=True)
 class Result:
-    """explained and psth: the held-out scores of the network and of its baseline. memory and together: rows of those tables."""
+    """memory and together: rows of those tables."""
 
-    explained: float = math.nan
-    psth: float = math.nan
     effects: list[Effect] = field(default_factory=list)
     memory: list[str] = field(default_factory=list)
     together: list[str] = field(default_factory=list)
@@ -79,9 +77,9 @@ def by_kind(kinds: dict[str, list[Effect]]) -> str:
 def with_silenced_trials(effects: list[Effect]) -> str:
     of_a = [each for each in effects if each.question == "silence area == 'A'"]
     without = {(each.teacher, each.seed, each.inputs): each.predicted for each in of_a if each.light == "none"}
-    return table(["teacher", "inputs", "true", "without these trials", "with them", "verdict"], (
+    return table(["teacher", "seed", "inputs", "true", "without these trials", "with them", "verdict"], (
         [
-            each.teacher, each.inputs,
+            each.teacher, str(each.seed), each.inputs,
             *(f"{hz:+.2f}" for hz in (each.true, without[each.teacher, each.seed, each.inputs], each.predicted)), each.verdict,
         ] for each in of_a if each.light != "none"))
 
@@ -110,19 +108,14 @@ def write_page(results: list[Result], page: Path) -> None:
         "all of these": plain,
         "all, with pulses (`attractor`)": [each for each in effects if (each.light, each.inputs) == ("none", "pulses")],
         "all, after learning a silencing of A": [each for each in effects if each.light != "none"]}
-    shortfalls = sorted(100 * (result.psth - result.explained) for result in results if result.effects)
+    covered = [each.low <= each.true <= each.high for each in plain if each.verdict == "supported"]
     tables = {
         "summary": by_kind(kinds), "silenced-trials": with_silenced_trials(effects),
         "together": table(["teacher", "inputs", "network", "common factor"], (each.together for each in results if each.together)),
         "memory": table(
             ["seed", "silencing learned", "A silenced: teacher", "network", "B silenced: teacher", "network"],
             (each.memory for each in results if each.memory)),
-        "intervals": table(["", "result"], [
-            ["supported effects whose interval of sampling noise contains the truth",
-             fraction(each.low <= each.true <= each.high for each in plain if each.verdict == "supported")],
-            ["held-out score of the network less that of the PSTH, in points: median, and worst",
-             f"{-shortfalls[len(shortfalls) // 2]:+.0f}, {-shortfalls[-1]:+.0f}"],
-        ]),
+        "intervals": table(["supported effects", "those whose interval contains the truth"], [[str(len(covered)), str(sum(covered))]]),
     }
     text = page.read_text(encoding="utf-8")
     for name, rows in tables.items():

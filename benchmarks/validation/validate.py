@@ -34,13 +34,14 @@ GLM_DRIVE_HZ = 4.0
 FROM, TO = (f"{ms}ms" for ms in PERTURBED_MS)
 
 
-def predict(case: Case, asked: list[Question]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
-    """Returns the held-out score, and the result of each perturbation."""
+def predict(case: Case, asked: list[Question]) -> list[dict[str, Any]]:
+    """Fits the network, and returns the result of each perturbation."""
     with (case.folder / "perturbations.csv").open("w", newline="") as file:
         table = csv.DictWriter(file, ["silence", "drive", "cut", "from", "to"])
         table.writeheader()
         table.writerows({each.option: each.text} | ({} if each.cut else {"from": FROM, "to": TO}) for each in asked)
-    return case.fit()["score"], case.perturb("--perturbations", "perturbations.csv")
+    case.fit()
+    return case.perturb("--perturbations", "perturbations.csv")
 
 
 def compare(case: Case, network: Network, glm: PoissonGlm, question: Question, prediction: dict[str, Any]) -> list[Effect]:
@@ -75,10 +76,10 @@ def measure(case: Case) -> dict[str, Any]:
     lights = {} if case.light == "none" else {"light": Perturbation(np.flatnonzero(network.area == A))}
     glm = PoissonGlm(laboratory.record(network, case.folder, lights))
     asked = questions(case.teacher, network)
-    score, predictions = predict(case, asked)
+    predictions = predict(case, asked)
     effects = [effect for pair in zip(asked, predictions) for effect in compare(case, network, glm, *pair)]
     memory = generalisation.memory(case, network) if case.inputs == "pulses" else []
-    return asdict(Result(score["explained"]["value"], score["explained_by_mean"]["value"], effects, memory))
+    return asdict(Result(effects, memory))
 
 
 def validate(case: Case) -> Result:
