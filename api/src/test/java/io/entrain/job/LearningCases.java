@@ -95,6 +95,7 @@ final class LearningCases {
       Map.entry("known-network", "it is a teacher for a recording"),
       Map.entry("neuropixels", "it only rewrites recordings"),
       Map.entry("maven", "it has no parameter file"),
+      Map.entry("reaches", "it draws a case of the benchmark of real recordings"),
       Map.entry("recording", "it has no parameter file"),
       Map.entry("two-areas", "it is the recording of the fits"));
 
