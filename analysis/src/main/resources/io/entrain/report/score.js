@@ -8,8 +8,7 @@ const withError = (value, error) => {
 };
 
 /** A difference between two scores in percent, with its sign. */
-const inPoints = (value, error) =>
-  `${value >= 0 ? "+" : ""}${fixed(value, 1)}${Number.isFinite(error) ? ` ± ${fixed(error, 1)}` : ""}\u00a0points`;
+const inPoints = (value, error) => `${value >= 0 ? "+" : ""}${fixed(value, 1)}${Number.isFinite(error) ? ` ± ${fixed(error, 1)}` : ""}`;
 
 /** Shares that are uncertain by this many percent say nothing. */
 const MOST_ERROR = 50;
@@ -71,7 +70,7 @@ const Score = () => {
   const paired = denoised && Number(comparison.denoised_explained_error[main]) < MOST_ERROR && comparison.denoised_difference_error?.[main];
   return html`<section class="cards" id="score">
     ${paired && html`<${Card} value=${inPoints(Number(comparison.denoised_difference[main]), Number(paired))}>
-      <b>Network minus denoised baseline</b>, ± paired s.e. over trials. Judge by it.<//>`}
+      <b>Network minus denoised baseline</b>, in points ± paired s.e. Judge by it.<//>`}
     ${main != null && html`<${Card} value=${share(comparison.explained[main], comparison.explained_error[main])}>
       <b>${other ? `Network of loop ${other.checkpoint_loop}, not the current one:` : "Network:"}</b>
       ${" "}noise-corrected R² ± s.e. (${groups[main]}).${heldOut == null && " The network may have been trained on these trials."}<//>`}

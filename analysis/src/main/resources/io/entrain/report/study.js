@@ -23,7 +23,7 @@ const StudyScore = ({ complete }) => {
   ].filter(Boolean);
   return html`<section class="cards" id="score">
     ${difference.mean != null && html`<${Card} value=${inPoints(100 * difference.mean, 100 * (difference.error ?? NaN))}>
-      <b>Networks minus denoised baseline</b>, mean ± s.e. over folds. Judge by it.<//>`}
+      <b>Networks minus denoised baseline</b>, in points ± s.e. over folds.<//>`}
     <${Card} value=${share(explained)}><b>Networks:</b> noise-corrected R² in held-out trials, mean ± s.e. over folds.<//>
     ${denoised.mean != null && html`<${Card} value=${share(denoised)}><b>Denoised baseline:</b> the denoised PSTH of the training trials.<//>`}
     <${Card} value=${share(baseline)}><b>PSTH baseline:</b> the training trials, only smoothed over time.<//>

@@ -76,7 +76,8 @@ class StudyReportIT {
       assertThat(page.evaluate("document.querySelector('h1').innerText")).isEqualTo("my <b>study");
       assertThat(Double.parseDouble(page.evaluate("data.means.explained.mean")))
           .isEqualTo(new ObjectMapper().readTree(study.resolve("cross-validation.json").toFile()).at("/explained/mean").asDouble());
-      assertThat(text(page, "score")).containsSubsequence("points", "Networks minus denoised baseline", "0 of 2", "not possible in 2");
+      assertThat(text(page, "score"))
+          .containsSubsequence("Networks minus denoised baseline", "noise-corrected", "0 of 2", "not possible in 2");
       assertThat(printed).containsPattern("(?m)^2 .* not possible$").doesNotContain("not passed");
       assertThat(text(page, "areas")).contains(HOSTILE);
       assertThat(text(page, "effects")).contains(HOSTILE, "Do not rely", "(2 of 2)");
@@ -132,7 +133,7 @@ class StudyReportIT {
   void shouldShowExampleUnitsOfOneFitAndSayThatThereAreOthers() throws IOException, InterruptedException {
     try (Browser page = report(study.resolve("fold2-seed1"))) {
       assertThat(text(page, "page")).contains("one fit of a cross-validation");
-      assertThat(text(page, "score")).containsPattern("^[+\u2212][\\d.]+ \u00b1 [\\d.]+.points\\s+Network minus denoised baseline");
+      assertThat(text(page, "score")).containsPattern("^[+\u2212][\\d.]+ \u00b1 [\\d.]+\\s+Network minus denoised baseline, in points");
       assertThat(text(page, "examples")).contains("Good: unit <i>", "Median: unit <i>", "Poor: unit <i>");
       assertThat(page.count("img")).isZero();
       assertThat(page.problems()).isEmpty();
