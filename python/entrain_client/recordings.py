@@ -173,7 +173,10 @@ class Comparison(Tables):
 
     @property
     def denoised_difference_error(self) -> float:
-        """Its paired standard error over the held-out trials. NaN for results of releases before 0.8.0, until :func:`compare` is run."""
+        """Its paired standard error over the held-out trials.
+
+        It is NaN if they have too little signal, and for results of releases before 0.8.0, until :func:`compare` is run.
+        """
         return self._main_score("denoised_difference_error")
 
     def _main_score(self, column: str) -> float:

@@ -12,7 +12,7 @@ import io.entrain.comparison.VarianceShare;
  * @param error the standard error of {@code explained}, over neurons and conditions
  * @param baseline the share that is explained without a network, by the mean of the fitted trials
  * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
- * @param differenceError the paired standard error of {@link #denoisedDifference}, over the held-out trials
+ * @param differenceError the paired standard error of {@link #denoisedDifference}, over the held-out trials; NaN without a signal
  */
 public record Score(
     String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline,
@@ -31,7 +31,7 @@ public record Score(
   static Score of(VarianceShare share) {
     return new Score(
         share.trials(), share.neurons(), share.explainable().value(), share.explained().value(), share.explained().error(),
-        share.explainedByMean().value(), share.explainedByDenoised().value(), share.denoisedDifference().error());
+        share.explainedByMean().value(), share.explainedByDenoised().value(), share.reportedDifference().error());
   }
 
   /** The share of the network minus that of the denoised baseline. It depends far less on the held-out trials than either share. */

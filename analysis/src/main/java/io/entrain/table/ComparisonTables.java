@@ -76,7 +76,7 @@ public final class ComparisonTables {
           100 * share.explained().value(), 100 * share.explained().error(),
           share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
           100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error(),
-          share.neurons(), 100 * share.denoisedDifference().value(), 100 * share.denoisedDifference().error());
+          share.neurons(), 100 * share.reportedDifference().value(), 100 * share.reportedDifference().error());
     }
     return table;
   }

@@ -67,7 +67,7 @@ const Score = () => {
   const baseline = main != null && comparison.psth_explained?.[main];
   const denoised = main != null && comparison.denoised_explained?.[main];
   const other = data.not_current?.find(result => result.file.startsWith("comparison"));
-  const paired = denoised && Number(comparison.denoised_explained_error[main]) < MOST_ERROR && comparison.denoised_difference_error?.[main];
+  const paired = denoised && comparison.denoised_difference_error?.[main];
   return html`<section class="cards" id="score">
     ${paired && html`<${Card} value=${inPoints(Number(comparison.denoised_difference[main]), Number(paired))}>
       <b>Network minus denoised baseline</b>, in points ± paired s.e. Judge by it.<//>`}

@@ -226,6 +226,9 @@ class FitCommandIT {
   @Test
   void shouldSayThatARecordingContainsOnlyNoise() throws IOException {
     assertThat(fitImaging(_ -> 1).out()).contains("too little signal");
+    assertThat(Files.readAllLines(temporary.resolve("network/comparison-variance.csv"))).as("the report and Python read the difference")
+        .satisfies(lines -> assertThat(lines.getFirst()).endsWith(",denoised_difference,denoised_difference_error")).last().asString()
+        .startsWith("4,").contains("held out").endsWith(",,");
   }
 
   @Test

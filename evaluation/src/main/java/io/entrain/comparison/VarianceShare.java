@@ -61,9 +61,17 @@ public record VarianceShare(
     return explainedByDenoised.isKnown() ? explainedByDenoised : explainedByMean;
   }
 
-  /** Whether the difference to the denoised baseline says anything. Without a signal, it is noise divided by noise. */
+  /**
+   * Whether the difference to the denoised baseline says anything. Without a signal, it is noise divided by noise, and a negative baseline
+   * is no standard.
+   */
   public boolean hasDifference() {
-    return hasSignal() && explainedByDenoised.isKnown() && Double.isFinite(denoisedDifference.value());
+    return hasSignal() && explainedByDenoised.isKnown() && !hasNegativeBaseline() && Double.isFinite(denoisedDifference.value());
+  }
+
+  /** The difference to the denoised baseline as people are shown it: NaN unless it says anything. */
+  public Share reportedDifference() {
+    return hasDifference() ? denoisedDifference : Share.UNKNOWN;
   }
 
   /** Whether no baseline predicts the held-out trials better than a constant rate, so that they cannot judge a network. */

@@ -99,4 +99,15 @@ class PairedDifferenceTest {
   void shouldNotKnowTheDifferenceWithoutTheBaseline() {
     assertThat(score(compare(0.8, trials(1, 1, 1, 0, false), Baselines.NONE)).hasDifference()).isFalse();
   }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 0.8, 0.1, true", "0.05, 0.8, 0.1, false", "0.5, -0.1, 0.1, false", "0.5, 0.8, 0.6, false"})
+  void shouldReportADifferenceOnlyWithASignalAndABaseline(double explainable, double baseline, double baselineError, boolean reported) {
+    Share difference = new Share(0.02, 0.01);
+    Share ofBaseline = new Share(baseline, baselineError);
+    VarianceShare score = new VarianceShare(
+        VarianceShare.HELD_OUT, 20, "all", 10, new Share(explainable, 0.05), new Share(baseline + 0.02, 0.1), ofBaseline, ofBaseline,
+        difference);
+    assertThat(score.reportedDifference()).isEqualTo(reported ? difference : Share.UNKNOWN);
+  }
 }
