@@ -62,11 +62,7 @@ final class FitBrief {
 
   /** The same for a complete cross-validation. */
   static BriefResult of(CrossValidationJob.Result study, String recording, List<Warning> notes) {
-    Estimate difference = study.denoisedDifference();
-    BriefResult brief = new BriefResult(
-        Double.isNaN(difference.mean())
-            ? "The networks cannot be judged: the held-out trials have too little signal."
-            : "The network " + relation(difference.mean(), difference.error()));
+    BriefResult brief = new BriefResult(answer(study));
     brief.subject(recording);
     if (!Double.isNaN(study.explained().mean())) {
       brief.finding(
@@ -87,6 +83,19 @@ final class FitBrief {
     FitSummary.first(notes, Warning.Kind.FAILED_FIT).ifPresent(failure -> brief.note(failure.message()));
     addNotes(notes, brief);
     return brief;
+  }
+
+  /** Fits of release 0.5.0 have only the PSTH as their baseline. */
+  static String answer(CrossValidationJob.Result study) {
+    boolean denoised = !Double.isNaN(study.denoisedBaseline().mean());
+    Estimate baseline = denoised ? study.denoisedBaseline() : study.baseline();
+    Estimate difference = denoised ? study.denoisedDifference() : study.difference();
+    if (!(baseline.mean() > 0)) {
+      return "The networks cannot be judged: the held-out trials have too little signal.";
+    } else if (Double.isNaN(difference.error())) {
+      return "The networks cannot be judged: only one fold has enough signal for a score.";
+    }
+    return "The network " + relation(difference.mean(), difference.error());
   }
 
   private static String answer(CompareJob.Result compared, boolean failed) {

@@ -3,6 +3,8 @@ package io.entrain.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cli.output.BriefResult.Tone;
+import io.entrain.job.fit.CrossValidationJob;
+import io.entrain.perturbation.Estimate;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -60,5 +62,18 @@ class BriefResultTest {
   })
   void shouldClaimNoMoreThanTheErrorAllows(double difference, double error, String words) {
     assertThat(FitBrief.relation(difference, error)).startsWith(words + " its baseline: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.7, 0.8, 0.01, as good as its baseline: +0.0", "0.7, NaN, 0.01, is above its baseline: +10.0", "NaN, NaN, NaN, too little signal",
+    "-0.5, -0.1, 0.01, too little signal", "0.7, 0.8, NaN, only one fold"
+  })
+  void shouldJudgeACrossValidationByTheBaselineThatItHas(double psth, double denoised, double error, String words) {
+    double network = 0.8;
+    CrossValidationJob.Result study = new CrossValidationJob.Result(
+        true, List.of(), new Estimate(network, error), new Estimate(psth, error), new Estimate(network - psth, error),
+        new Estimate(denoised, error), new Estimate(network - denoised, error), List.of(), List.of());
+    assertThat(FitBrief.answer(study)).contains(words);
   }
 }
