@@ -25,8 +25,8 @@ class ClusterConnectionTest {
     assertThat(run.code()).isEqualTo(ExitCode.NOT_AUTHORISED);
     assertThat(run.err().lines()).satisfiesExactly(
         reason -> assertThat(reason).contains("token: cannot be read"),
-        cause -> assertThat(cause).startsWith("entrain: no cluster is set up"),
-        advice -> assertThat(advice).startsWith("entrain: to start a cluster").contains("entrain node --root runs"));
+        cause -> assertThat(cause).startsWith("entrain: no cluster was found"),
+        advice -> assertThat(advice).startsWith("entrain: to start a cluster").contains("mkdir -p runs && entrain node --root runs"));
   }
 
   @Test

@@ -21,8 +21,8 @@ class ClusterConnection {
   private static final String AUTHORITY_VARIABLE = "ENTRAIN_CA";
   private static final String DEFAULT_ADDRESS = "http://127.0.0.1:25580";
   private static final String HOW_TO_START =
-      "\nno cluster is set up here; to use an existing one, give its --address and --token"
-          + "\nto start a cluster on this machine, run 'mkdir runs && entrain node --root runs' in another terminal";
+      "\nno cluster was found on this machine; to use another one, give its --address and --token"
+          + "\nto start a cluster on this machine, run 'mkdir -p runs && entrain node --root runs' in another terminal";
 
   @Option(
       names = "--address",
