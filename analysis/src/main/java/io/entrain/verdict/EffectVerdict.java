@@ -3,6 +3,7 @@ package io.entrain.verdict;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
+import java.util.List;
 
 /**
  * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks, and whether it can be believed.
@@ -57,6 +58,16 @@ public record EffectVerdict(
     return verdict == Verdict.SUPPORTED
         ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words, true)
         : this;
+  }
+
+  /** How many of these effects are supported. */
+  public static long countSupported(List<EffectVerdict> effects) {
+    return effects.stream().filter(effect -> effect.verdict == Verdict.SUPPORTED).count();
+  }
+
+  /** Whether the interval of sampling noise includes 0. */
+  public boolean withinNoise() {
+    return lowHz < 0 && highHz > 0;
   }
 
   /** The verdict in words for people. */

@@ -28,4 +28,9 @@ public record FoldEffects(String perturbation, String group, Estimate changeHz, 
                 group.getValue()))
         .toList();
   }
+
+  /** The effect in each fit. */
+  public List<EffectVerdict> verdicts() {
+    return fits.stream().map(InFit::effect).toList();
+  }
 }

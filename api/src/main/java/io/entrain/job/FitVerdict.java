@@ -7,6 +7,9 @@ package io.entrain.job;
  * @param text a sentence or two, in which the names of options stand between backticks
  */
 public record FitVerdict(Limit limit, String text) {
+  /** The share of the variance by which a network may differ from its baseline and still be as good. */
+  public static final double MAX_DIFFERENCE = 0.05;
+
   /** What can limit how much a network explains. */
   public enum Limit {
     /** Nothing can be said, because noise hides the responses. */

@@ -25,9 +25,6 @@ final class VerdictRules {
   /** Uncertainty of the explained share above which nothing else is said. */
   private static final double MAX_ERROR = 0.1;
 
-  /** What the network may miss against the baseline and still be as good. */
-  private static final double MAX_SHORTFALL = 0.05;
-
   /** A network that explains this fraction would gain little from more trials. */
   private static final double COMPLETE = 0.9;
 
@@ -72,6 +69,7 @@ final class VerdictRules {
               + "below 0. Record more trials, or convert with fewer conditions.");
     }
     double error = uncertainty(score, comparison);
+    boolean fallsShort = comparison.variances().missing().value() > FitVerdict.MAX_DIFFERENCE;
     // The error of a fit that has failed is large, too, but more trials would not help it.
     boolean failed = score.isPoor(Double.isNaN(comparison.spread()) ? 0 : comparison.spread());
     if (!score.baseline().isKnown() || !failed && (!score.explained().isKnown() || error > MAX_ERROR)) {
@@ -80,12 +78,12 @@ final class VerdictRules {
               Locale.ROOT, "with others held out, it could as well explain %.0f or %.0f %%", 100 * (score.explained().value() - error),
               100 * (score.explained().value() + error))
           : "those that were held out are too few to say more";
-      String limit = score.explained().isKnown() && score.baseline().isKnown() && comparison.variances().missing().value() > MAX_SHORTFALL
+      String limit = score.explained().isKnown() && score.baseline().isKnown() && fallsShort
           ? below(score) + " But the score depends on the trials: "
           : "What limits the result is the number of trials: ";
       return new FitVerdict(Limit.TRIALS, limit + why + ". Record more trials, or score all folds with cross-validate.");
     }
-    return score.isPoor() || comparison.variances().missing().value() > MAX_SHORTFALL
+    return score.isPoor() || fallsShort
         ? belowBaseline(score, comparison.variances(), method, coupled)
         : atBaseline(score);
   }

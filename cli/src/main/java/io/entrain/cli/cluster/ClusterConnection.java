@@ -62,7 +62,7 @@ class ClusterConnection {
 
   /** Value of an environment variable. An empty one counts as not set. */
   private static String value(CommandSpec spec, String variable) {
-    return ((BaseCommand.Root) spec.root().userObject()).environment().getOrDefault(variable, "");
+    return BaseCommand.Root.of(spec).environment().getOrDefault(variable, "");
   }
 
   /** API addresses of nodes, in the order in which they are tried. */

@@ -15,6 +15,11 @@ public abstract class BaseCommand implements Callable<Integer> {
   public interface Root {
     /** The environment variables. */
     Map<String, String> environment();
+
+    /** The root of a command. */
+    static Root of(CommandSpec spec) {
+      return (Root) spec.root().userObject();
+    }
   }
 
   @Spec
@@ -45,7 +50,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
   /** The same for a command that has a brief result. {@code form}: null if the user has not chosen one. */
   public final Screen screen(Screen.@Nullable Form form) {
-    return screen(form == Screen.Form.JSON).inForm(form, ((Root) spec.root().userObject()).environment());
+    return screen(form == Screen.Form.JSON).inForm(form, Root.of(spec).environment());
   }
 
   /** The command as the user has typed it. */

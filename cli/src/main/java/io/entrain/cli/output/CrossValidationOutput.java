@@ -177,9 +177,9 @@ public final class CrossValidationOutput extends JobConsole {
           String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.format(Locale.ROOT, "%.2f", effect.rateHz()),
           VerdictOutput.hz(effect.changeHz()), effect.verdictText() + ": " + effect.explanation());
     }
-    long supported = group.fits().stream().filter(fit -> fit.effect().verdict() == Verdict.SUPPORTED).count();
+    long supported = EffectVerdict.countSupported(group.verdicts());
     table.add(
-        "mean", "", "", String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", group.changeHz().mean(), group.changeHz().error()),
+        "mean", "", "", VerdictOutput.hz(group.changeHz()),
         Verdict.SUPPORTED.text() + " in " + supported + " of " + group.fits().size() + " fits");
     table.lines().forEach(screen::line);
   }

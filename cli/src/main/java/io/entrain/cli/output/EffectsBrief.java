@@ -17,7 +17,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The {@link BriefResult} of perturbations. Each reason of a verdict is given once, as a numbered note. */
 final class EffectsBrief {
@@ -50,17 +49,18 @@ final class EffectsBrief {
     boolean single = perturbations.size() == 1;
     EffectsBrief result = new EffectsBrief(
         single
-            ? "%s %s Hz, and is %s.".formatted(change(largest.group(), study.effects().size()), hz(largest.changeHz()), inFits(largest))
+            ? "%s %s Hz, and is supported %s fits.".formatted(
+                change(largest.group(), study.effects().size()), VerdictOutput.hz(largest.changeHz()), inFits(largest))
             : "Of the effects of %d perturbations in all fits, %s.".formatted(
-                perturbations.size(), supported(study.effects().stream().flatMap(EffectsBrief::verdicts).toList())));
+                perturbations.size(), supported(study.effects().stream().flatMap(group -> group.verdicts().stream()).toList())));
     result.brief.subject((single ? study.units().perturbation(largest.perturbation()) + "; " : "") + "mean \u00b1 s.e. over folds");
     result.brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "CHANGE (Hz)", "SUPPORTED");
     for (FoldEffects group : study.effects()) {
-      long supported = verdicts(group).filter(each -> each.verdict() == Verdict.SUPPORTED).count();
+      boolean always = EffectVerdict.countSupported(group.verdicts()) == group.fits().size();
       result.brief.row(
-          3, supported == group.fits().size() ? Tone.GOOD : Tone.DOUBT, study.units().perturbation(group.perturbation()),
-          SafeText.printableWords(group.group()), hz(group.changeHz()), "in " + supported + " of " + group.fits().size() + " "
-              + verdicts(group).map(result::footnote).distinct().sorted().collect(Collectors.joining()));
+          3, always ? Tone.GOOD : Tone.DOUBT, study.units().perturbation(group.perturbation()), SafeText.printableWords(group.group()),
+          VerdictOutput.hz(group.changeHz()),
+          inFits(group) + " " + group.verdicts().stream().map(result::footnote).distinct().sorted().collect(Collectors.joining()));
     }
     result.addReasons();
     result.hasRecovery = !study.recovery().isEmpty();
@@ -75,7 +75,7 @@ final class EffectsBrief {
 
   private static String answer(List<EffectVerdict> verdicts) {
     EffectVerdict largest = verdicts.stream().max(Comparator.comparingDouble(each -> Math.abs(each.changeHz()))).orElseThrow();
-    String noise = largest.lowHz() < 0 && largest.highHz() > 0 ? " (within its noise)" : "";
+    String noise = largest.withinNoise() ? " (within its noise)" : "";
     String verdict = switch (largest.verdict()) {
       case SUPPORTED -> "the recording supports it";
       case DOUBTED -> "do not rely on it";
@@ -95,36 +95,22 @@ final class EffectsBrief {
   }
 
   private static String supported(List<EffectVerdict> verdicts) {
-    long supported = verdicts.stream().filter(each -> each.verdict() == Verdict.SUPPORTED).count();
+    long supported = EffectVerdict.countSupported(verdicts);
     return supported + " of " + verdicts.size() + (supported == 1 ? " is" : " are") + " supported";
   }
 
   private static String inFits(FoldEffects group) {
-    long supported = verdicts(group).filter(each -> each.verdict() == Verdict.SUPPORTED).count();
-    return "supported in " + supported + " of " + group.fits().size() + " fits";
-  }
-
-  private static Stream<EffectVerdict> verdicts(FoldEffects group) {
-    return group.fits().stream().map(FoldEffects.InFit::effect);
+    return "in " + EffectVerdict.countSupported(group.verdicts()) + " of " + group.fits().size();
   }
 
   private void addGroups(PerturbJob.Effect effect) {
     brief.subject(VerdictOutput.subject(effect));
-    brief.row(0, Tone.PLAIN, "GROUP", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT");
+    brief.row(0, Tone.PLAIN, VerdictOutput.headings());
     for (EffectVerdict each : effect.verdicts()) {
-      brief.row(
-          4, tone(each), SafeText.printableWords(each.group()) + " (" + each.neurons() + ")",
-          String.format(Locale.ROOT, "%.2f", each.rateHz()), VerdictOutput.hz(each.changeHz()),
-          VerdictOutput.hz(each.lowHz()) + " to " + VerdictOutput.hz(each.highHz()), word(each) + " " + footnote(each));
+      brief.row(4, tone(each), VerdictOutput.cells(each, word(each) + " " + footnote(each)));
     }
     addReasons();
-    Recovery recovery = effect.results().recovery();
-    hasRecovery = recovery.isDefined();
-    if (hasRecovery) {
-      brief.note(
-          "Recovery of the difference between the conditions: " + FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error())
-              + (effect.verdicts().getFirst().reason() == Reason.NO_RECORDING ? "." : ", not validated."));
-    }
+    addRecovery(effect, "of the difference between the conditions");
     if (!effect.sessions().isEmpty()) {
       brief.note("Of the effects in single sessions, " + supported(effect.sessions().stream().map(row -> row.effect()).toList()) + ".");
     }
@@ -143,6 +129,16 @@ final class EffectsBrief {
       }
     }
     addReasons();
+  }
+
+  private void addRecovery(PerturbJob.Effect effect, String subject) {
+    Recovery recovery = effect.results().recovery();
+    if (recovery.isDefined()) {
+      hasRecovery = true;
+      brief.note(
+          "Recovery " + subject + ": " + FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error())
+              + (effect.verdicts().getFirst().reason() == Reason.NO_RECORDING ? "." : ", not validated."));
+    }
   }
 
   private String footnote(EffectVerdict effect) {
@@ -186,9 +182,5 @@ final class EffectsBrief {
       case DOUBTED -> Tone.BAD;
       case UNCHECKED -> Tone.DOUBT;
     };
-  }
-
-  private static String hz(Estimate change) {
-    return String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", change.mean(), change.error());
   }
 }

@@ -23,9 +23,6 @@ import java.util.Set;
 
 /** The {@link BriefResult} of a fit or of a cross-validation. */
 final class FitBrief {
-  /** A smaller difference to the baseline counts as none, if its error is smaller, too. */
-  private static final double MAX_DIFFERENCE = 0.05;
-
   private static final double CHANCE_ERRORS = 2;
   private static final double MAX_FANO_DEVIATION = 0.15;
 
@@ -120,12 +117,12 @@ final class FitBrief {
   static String relation(double difference, double error) {
     boolean clear = Math.abs(difference) > CHANCE_ERRORS * error;
     String words;
-    if (Math.abs(difference) > MAX_DIFFERENCE && clear) {
+    if (Math.abs(difference) > FitVerdict.MAX_DIFFERENCE && clear) {
       words = difference < 0 ? "is below" : "is above";
-    } else if (difference < -MAX_DIFFERENCE) {
+    } else if (difference < -FitVerdict.MAX_DIFFERENCE) {
       words = "may be below";
     } else {
-      words = error <= MAX_DIFFERENCE ? "is about as good as" : "cannot be told from";
+      words = error <= FitVerdict.MAX_DIFFERENCE ? "is about as good as" : "cannot be told from";
     }
     return words + " its baseline: " + CompareOutput.points(difference, error) + " of R\u00b2.";
   }

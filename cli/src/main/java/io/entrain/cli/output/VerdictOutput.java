@@ -142,13 +142,21 @@ public final class VerdictOutput extends JobConsole {
   }
 
   static TextTable table(List<EffectVerdict> verdicts) {
-    TextTable table = new TextTable("GROUP", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT");
-    for (EffectVerdict each : verdicts) {
-      table.add(
-          SafeText.printableWords(each.group()) + " (" + each.neurons() + ")", String.format(Locale.ROOT, "%.2f", each.rateHz()),
-          hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()), each.verdictText() + ": " + each.explanation());
-    }
+    TextTable table = new TextTable(headings());
+    verdicts.forEach(each -> table.add(cells(each, each.verdictText() + ": " + each.explanation())));
     return table;
+  }
+
+  static String[] headings() {
+    return new String[] {"GROUP", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT"};
+  }
+
+  /** The row of a group under the {@link #headings}. */
+  static String[] cells(EffectVerdict effect, String verdict) {
+    return new String[] {
+      SafeText.printableWords(effect.group()) + " (" + effect.neurons() + ")", String.format(Locale.ROOT, "%.2f", effect.rateHz()),
+      hz(effect.changeHz()), hz(effect.lowHz()) + " to " + hz(effect.highHz()), verdict
+    };
   }
 
   /** Prints the largest effects in the sessions of a pooled network. Sessions that the perturbation has not reached are left out. */
@@ -203,9 +211,13 @@ public final class VerdictOutput extends JobConsole {
     return String.format(Locale.ROOT, "%+.2f", change);
   }
 
+  static String hz(Estimate change) {
+    return String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", change.mean(), change.error());
+  }
+
   /** Names the groups whose change could be 0. */
   static void printWithinNoise(List<EffectVerdict> verdicts, Screen screen) {
-    List<EffectVerdict> uncertain = verdicts.stream().filter(verdict -> verdict.lowHz() < 0 && verdict.highHz() > 0).toList();
+    List<EffectVerdict> uncertain = verdicts.stream().filter(EffectVerdict::withinNoise).toList();
     if (!uncertain.isEmpty()) {
       String groups = SafeText.list(uncertain, MAX_NAMES, verdict -> SafeText.printableWords(verdict.group()));
       screen.text("The change of " + groups + " is within its noise: the interval includes 0.");
