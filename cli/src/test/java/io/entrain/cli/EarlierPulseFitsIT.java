@@ -63,6 +63,14 @@ class EarlierPulseFitsIT {
   }
 
   @Test
+  void shouldGiveTheRecoveryOfEachPerturbationInABriefResult() throws IOException {
+    Path table = Files.writeString(stored.resolve("times.csv"), "name,silence,from,to\nearly,50%,0s,0.1s\nlate,50%,0.1s,0.2s\n");
+    assertThat(succeed("perturb", stored.resolve("generated"), "--perturbations", table, "-n", 8, "-t", 1, "--no-plot", "-o", "brief"))
+        .startsWith("Of the effects of 2 perturbations")
+        .containsSubsequence("Recovery after silence 50%, 0 to 0.1 s: ", "Recovery after silence 50%, 0.1 to 0.2 s: ");
+  }
+
+  @Test
   void shouldWarnThatTheNetworkWasNotTrainedWithShiftedEvents() {
     assertThat(succeed("perturb", stored.resolve("generated"), "--shift", "cue: 40ms", "-n", 2, "-t", 1, "--no-plot", "-o", "json"))
         .contains("untrained_input", "at fixed times");

@@ -129,6 +129,7 @@ final class EffectsBrief {
       }
     }
     addReasons();
+    effects.forEach(effect -> addRecovery(effect, "after " + effect.title() + ", " + VerdictOutput.period(effect) + " s"));
   }
 
   private void addRecovery(PerturbJob.Effect effect, String subject) {
