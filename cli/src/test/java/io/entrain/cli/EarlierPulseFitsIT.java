@@ -63,6 +63,13 @@ class EarlierPulseFitsIT {
   }
 
   @Test
+  void shouldBeginTheTableOfABriefResultWithTheLargestChange() {
+    Path fit = stored.resolve("generated");
+    assertThat(succeed("perturb", fit, "--silence", "50%", "--from=0.1s", "--to=0.2s", "-n", 8, "-t", 1, "--no-plot", "-o", "brief"))
+        .startsWith("The largest change, in B, is").containsSubsequence("VERDICT\nB (", "\nA (");
+  }
+
+  @Test
   void shouldGiveTheRecoveryOfEachPerturbationInABriefResult() throws IOException {
     Path table = Files.writeString(stored.resolve("times.csv"), "name,silence,from,to\nearly,50%,0s,0.1s\nlate,50%,0.1s,0.2s\n");
     assertThat(succeed("perturb", stored.resolve("generated"), "--perturbations", table, "-n", 8, "-t", 1, "--no-plot", "-o", "brief"))

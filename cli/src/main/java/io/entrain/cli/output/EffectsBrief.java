@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** The {@link BriefResult} of perturbations. Each reason of a verdict is given once, as a numbered note. */
@@ -45,7 +46,8 @@ final class EffectsBrief {
   /** The effects in all fits of a cross-validation. */
   static BriefResult of(PerturbFoldsJob.Result study, List<Warning> notes) {
     List<String> perturbations = study.effects().stream().map(FoldEffects::perturbation).distinct().toList();
-    FoldEffects largest = study.effects().stream().max(Comparator.comparingDouble(each -> Math.abs(each.changeHz().mean()))).orElseThrow();
+    List<FoldEffects> bySize = largestFirst(study.effects(), each -> each.changeHz().mean());
+    FoldEffects largest = bySize.getFirst();
     boolean single = perturbations.size() == 1;
     EffectsBrief result = new EffectsBrief(
         single
@@ -55,7 +57,7 @@ final class EffectsBrief {
                 perturbations.size(), supported(study.effects().stream().flatMap(group -> group.verdicts().stream()).toList())));
     result.brief.subject((single ? study.units().perturbation(largest.perturbation()) + "; " : "") + "mean \u00b1 s.e. over folds");
     result.brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "CHANGE (Hz)", "SUPPORTED");
-    for (FoldEffects group : study.effects()) {
+    for (FoldEffects group : single ? bySize : study.effects()) {
       boolean always = EffectVerdict.countSupported(group.verdicts()) == group.fits().size();
       result.brief.row(
           3, always ? Tone.GOOD : Tone.DOUBT, study.units().perturbation(group.perturbation()), SafeText.printableWords(group.group()),
@@ -73,8 +75,13 @@ final class EffectsBrief {
     return result.with(notes);
   }
 
+  /** A table that is cut off must keep the row that the answer names. */
+  private static <T> List<T> largestFirst(List<T> effects, ToDoubleFunction<T> changeHz) {
+    return effects.stream().sorted(Comparator.comparingDouble(each -> -Math.abs(changeHz.applyAsDouble(each)))).toList();
+  }
+
   private static String answer(List<EffectVerdict> verdicts) {
-    EffectVerdict largest = verdicts.stream().max(Comparator.comparingDouble(each -> Math.abs(each.changeHz()))).orElseThrow();
+    EffectVerdict largest = largestFirst(verdicts, EffectVerdict::changeHz).getFirst();
     String noise = largest.withinNoise() ? " (within its noise)" : "";
     String verdict = switch (largest.verdict()) {
       case SUPPORTED -> "the recording supports it";
@@ -106,7 +113,7 @@ final class EffectsBrief {
   private void addGroups(PerturbJob.Effect effect) {
     brief.subject(VerdictOutput.subject(effect));
     brief.row(0, Tone.PLAIN, VerdictOutput.headings());
-    for (EffectVerdict each : effect.verdicts()) {
+    for (EffectVerdict each : largestFirst(effect.verdicts(), EffectVerdict::changeHz)) {
       brief.row(4, tone(each), VerdictOutput.cells(each, word(each) + " " + footnote(each)));
     }
     addReasons();
