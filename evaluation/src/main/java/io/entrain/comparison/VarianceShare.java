@@ -84,6 +84,11 @@ public record VarianceShare(
     return explained.isKnown() || (Double.isFinite(explained.value()) && baseline().isKnown());
   }
 
+  /** Whether the score is shown, and enters the mean of a cross-validation. A poor one is shown however uncertain it is. */
+  public boolean hasReportedScore() {
+    return hasSignal() && (hasScore() || isPoor());
+  }
+
   /** Whether the network clearly explains much less of held-out trials than the baseline does. */
   public boolean isPoor() {
     return isPoor(0);

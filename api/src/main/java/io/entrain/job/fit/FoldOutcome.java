@@ -82,7 +82,7 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
   private static FoldScore score(Fit fit, FitJob.Result result) {
     FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
     VarianceShare share = evaluation.comparison().orElseThrow().results().score();
-    boolean known = share.hasSignal() && (share.hasScore() || share.isPoor());
+    boolean known = share.hasReportedScore();
     String digest = ResultInputs.ofComparison(fit.directory()).orElseThrow().weightsDigest();
     return new FoldScore(
         fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),

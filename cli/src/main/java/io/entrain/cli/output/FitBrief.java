@@ -129,7 +129,7 @@ final class FitBrief {
 
   private static void addScore(CompareJob.Result compared, BriefResult brief) {
     VarianceShare score = compared.results().score();
-    if (!score.hasSignal() || !(score.hasScore() || score.isPoor())) {
+    if (!score.hasReportedScore()) {
       return;
     }
     String value = percent(score.explained().value(), score.explained().isKnown() ? score.explained().error() : Double.NaN);

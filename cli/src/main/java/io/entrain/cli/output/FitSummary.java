@@ -101,7 +101,7 @@ final class FitSummary {
       screen.text(
           "These " + score.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
-    } else if (score.hasScore() || score.isPoor()) {
+    } else if (score.hasReportedScore()) {
       String which = heldOut
           ? " in trials that it has not learned"
           : score.trials().equals("all")
