@@ -234,10 +234,8 @@ class Cluster:
         begin, end = (None, None) if during_s is None else during_s
         job: "dict[str, object]" = {
             "kind": "perturb", "change": {kind: value for kind, value in changes.items() if value is not None}, "trials": trials,
-            "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore),
+            "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore), "spikes": spikes,
         }  # fmt: skip
-        if spikes is not None:  # releases before 0.8.0 refuse this field
-            job["spikes"] = spikes
         for field, file in (("perturbations", perturbations), ("recording", recording)):
             job[field] = None if file is None else os.fspath(file)
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)

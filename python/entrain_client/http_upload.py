@@ -13,7 +13,6 @@ from .command import EntrainError, warn
 from .http_files import PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
 from .progress import Progress
 from .record import Record
-from .transfer import RefusedError
 
 
 def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], settings: Mapping[str, Any]) -> Tuple[str, Dict[str, Any]]:
@@ -38,10 +37,7 @@ def _provide(cluster: ControlApi, given: str, send_as: Optional[str], init: bool
         return given
     local = Path(given).resolve()
     for name in (given, str(local)) if send_as is None else ():
-        try:
-            there = describe(cluster, name)
-        except RefusedError:
-            return given  # nodes of an earlier release
+        there = describe(cluster, name)
         if there.exists:
             return _existing(cluster, local, name, there, named=True)
     name = _last_name(given) if send_as is None else send_as
@@ -138,7 +134,7 @@ def _send(cluster: ControlApi, local: Path, files: Dict[str, Path], name: str, o
             checksums[file].append(hashlib.sha256(read_part(files[file], offset)).hexdigest())
             done += length
         upload = {"directory": name, "files": [{"name": file, "size": size, "sha256": checksums[file]} for file, size in sizes.items()]}
-        if origin and "origin" in there:  # nodes of earlier releases refuse it
+        if origin:
             upload["origin"] = origin
         while (state := cluster.request("POST", "uploads", upload)).missing:
             done = total - sum(lengths[number] for number in state.missing)

@@ -102,7 +102,7 @@ class TransferTest(unittest.TestCase):
 
 
 class WithoutEngineTest(unittest.TestCase):
-    """Programs for release 0.4.0 could do this on a machine without Java."""
+    """On a machine without Java, Python sends and fetches by itself."""
 
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory()

@@ -162,11 +162,11 @@ public final class DirectoryFetcher {
     byte[] known =
         copies.stream().filter(copy -> Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)).map(copy -> Parts.read(copy, offset, most))
             .filter(part -> part.length > 0).findFirst().orElse(new byte[0]);
-    // An interrupted file ends anywhere. Nodes of earlier releases know no length, so one is given only after a failure or for such an end.
+    // An interrupted file ends anywhere.
     boolean shorter = known.length > 0 && known.length < most && known.length % MIN_PART_BYTES == 0;
     int length = shorter ? known.length : partBytes;
     try {
-      return client.getPart(request + offset + (length < Parts.BYTES ? "&length=" + length : ""), known);
+      return client.getPart(request + offset + "&length=" + length, known);
     } catch (ControlException e) {
       partBytes = e.kind() == Kind.UNREACHABLE ? Math.max(MIN_PART_BYTES, partBytes / 4) : partBytes;
       throw e;

@@ -77,18 +77,15 @@ public final class DirectorySender {
     Path local = found.get();
     if (as == null) {
       for (String name : List.of(given, local.toString())) {
-        Optional<JsonNode> there = describe(name);
-        if (there.isEmpty()) {
-          return given; // nodes of an earlier release
-        }
-        if (there.get().path("exists").asBoolean()) {
-          return existing(local, name, there.get(), true, sources);
+        JsonNode there = describe(name);
+        if (there.path("exists").asBoolean()) {
+          return existing(local, name, there, true, sources);
         }
       }
     }
     String name = as == null ? lastName(given) : as;
     Upload.requireDirectory(name);
-    JsonNode there = describeOrRefuse(name);
+    JsonNode there = describe(name);
     if (there.path("exists").asBoolean()) {
       return existing(local, name, there, false, sources);
     }
@@ -126,7 +123,7 @@ public final class DirectorySender {
       return chosen;
     }
     Upload.requireDirectory(name);
-    if (describeOrRefuse(name).path("exists").asBoolean()) {
+    if (describe(name).path("exists").asBoolean()) {
       throw new ControlException(
           Kind.REFUSED, "the cluster has a directory " + name + " without this recording; choose another name with --as NAME");
     }
@@ -142,7 +139,7 @@ public final class DirectorySender {
   /** Whether the nodes have a directory, or can create it in a folder of their root. */
   private boolean isOnCluster(String name) {
     Path path = Path.of(name).normalize();
-    return (!path.isAbsolute() && !path.startsWith("..") && path.getNameCount() > 1) || describeOrRefuse(name).path("exists").asBoolean();
+    return (!path.isAbsolute() && !path.startsWith("..") && path.getNameCount() > 1) || describe(name).path("exists").asBoolean();
   }
 
   /** Tells a directory of this machine, which need not exist, from others with the same last name. */
@@ -152,7 +149,7 @@ public final class DirectorySender {
 
   /** A fit continues the directory that was submitted from the same place. Elsewhere, it must repeat the name and the options. */
   private void requireSameOrigin(String given, String name, String options) {
-    String origin = describeOrRefuse(name).path("origin").asText();
+    String origin = describe(name).path("origin").asText();
     if (!origin.isEmpty() && !origin.startsWith(placeOf(given)) && !(given.equals(name) && origin.endsWith(options))) {
       throw new ControlException(
           Kind.REFUSED,
@@ -190,7 +187,7 @@ public final class DirectorySender {
     String fingerprint = FileTree.fingerprint(file);
     String name = "/" + lastName(given);
     return Stream.of(directory + name, given, file.toAbsolutePath().normalize().toString(), folderOf(fingerprint) + name)
-        .filter(there -> describeOrRefuse(there).path("file").asText().equals(fingerprint))
+        .filter(there -> describe(there).path("file").asText().equals(fingerprint))
         .findFirst();
   }
 
@@ -198,7 +195,7 @@ public final class DirectorySender {
   private String sendFile(String given, String directory, @Nullable String origin) {
     try {
       NavigableMap<String, Path> file = new TreeMap<>(Map.of(lastName(given), Path.of(given).toRealPath()));
-      String amount = uploader.send(given, file, directory, describeOrRefuse(directory), null, origin);
+      String amount = uploader.send(given, file, directory, describe(directory), null, origin);
       listener.sent("sent " + given + " to the cluster, into " + directory + " (" + amount + ")");
       return directory + "/" + lastName(given);
     } catch (IOException e) {
@@ -208,10 +205,6 @@ public final class DirectorySender {
 
   private static String lastName(String path) {
     return String.valueOf(Path.of(path).toAbsolutePath().normalize().getFileName());
-  }
-
-  private JsonNode describeOrRefuse(String name) {
-    return describe(name).orElseThrow(() -> new ControlException(Kind.REFUSED, "the nodes are too old to receive files"));
   }
 
   /** Whether a directory has parameters, or the plan of a fit or a cross-validation. */
@@ -233,9 +226,8 @@ public final class DirectorySender {
     }
   }
 
-  /** Empty if the nodes do not know the request. */
-  private Optional<JsonNode> describe(String name) {
-    return ControlClient.unlessRefused(() -> client.retrying(() -> client.get(DESCRIPTION + ControlClient.value(name))));
+  private JsonNode describe(String name) {
+    return client.retrying(() -> client.get(DESCRIPTION + ControlClient.value(name)));
   }
 
   /** {@code named}: whether the user may have meant the directory of the nodes. */
@@ -248,7 +240,7 @@ public final class DirectorySender {
     String differing = String.join(", ", names);
     boolean sent = there.path("sent").asBoolean();
     if (differing.isEmpty()) {
-      if (!(there.has("checkpoint") && update(local, name, there, sources)) && (sent || !named)) {
+      if (!update(local, name, there, sources) && (sent || !named)) {
         listener.notice("the cluster has " + name + " already, and uses its own copy" + progress(local, there) + "; nothing is sent");
       }
       return name;
@@ -262,7 +254,7 @@ public final class DirectorySender {
   }
 
   private boolean hasEqual(String name, Path file) {
-    return describeOrRefuse(name).path("file").asText().equals(FileTree.fingerprint(file));
+    return describe(name).path("file").asText().equals(FileTree.fingerprint(file));
   }
 
   private static Optional<Weights> newest(JsonNode described) {
@@ -281,7 +273,7 @@ public final class DirectorySender {
     Optional<Weights> own = CheckpointHistory.newest(local);
     Optional<Weights> theirs = newest(there);
     boolean ahead = own.isPresent() && !own.equals(theirs)
-        && !describeOrRefuse(name, own.get().loop()).path("digest").asText().equals(own.get().digest());
+        && !describe(name, own.get().loop()).path("digest").asText().equals(own.get().digest());
     String loops = "%s is at loop %d, and the cluster's copy at loop %d"
         .formatted(local, own.map(Weights::loop).orElse(0), theirs.map(Weights::loop).orElse(0));
     if (ahead && theirs.isPresent() && !CheckpointHistory.includes(local, theirs.get())) {
@@ -318,7 +310,7 @@ public final class DirectorySender {
     }
   }
 
-  private JsonNode describeOrRefuse(String name, int loop) {
+  private JsonNode describe(String name, int loop) {
     return client.retrying(() -> client.get(DESCRIPTION + ControlClient.value(name) + "&loop=" + loop));
   }
 
@@ -336,10 +328,9 @@ public final class DirectorySender {
 
   /** What shows that a local directory has another network than the one that the nodes describe. */
   static List<String> differences(Path local, JsonNode described) {
-    boolean earlierRelease = !described.has("identity");
-    JsonNode theirs = described.path(earlierRelease ? "network" : "identity");
+    JsonNode theirs = described.path("identity");
     JsonNode work = described.path("work");
-    Map<String, String> files = earlierRelease ? FileTree.network(local) : FileTree.identity(local);
+    Map<String, String> files = FileTree.identity(local);
     // Parameters alone can become any kind of work.
     DirectoryIdentity own = DirectoryIdentity.of(local);
     boolean open = own instanceof DirectoryIdentity.Empty || own instanceof DirectoryIdentity.Network;

@@ -21,17 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Submits a training or a job to a cluster, and first sends the files that only this machine has. */
 public final class JobSubmitter {
   private final ControlClient client;
   private final DirectorySender sender;
-
-  /** The first three components of a {@link Submission}, for programs that were written for release 0.4.0. */
-  public record Options(@Nullable String as, int priority, @Nullable String key) {
-    public static final Options DEFAULT = new Options(null, 0, null);
-  }
 
   public JobSubmitter(ControlClient client, TransferListener listener) {
     this.client = client;
@@ -60,12 +54,7 @@ public final class JobSubmitter {
     return post(name, RunOptions.of(complete.withFiles(file -> sender.provideFile(file, name))).toJson(), submission, key);
   }
 
-  /** As the other method, without a fixed number of nodes. */
-  public JsonNode submit(String directory, Job job, Options options) {
-    return submit(directory, job, new Submission(options.as, options.priority, options.key, 0));
-  }
-
-  /** As the other methods, for settings as the control API takes them: those of a training, or a job. */
+  /** As the other method, for settings as the control API takes them: those of a training, or a job. */
   public JsonNode submit(String directory, ObjectNode settings, Submission submission) {
     if (settings.path("job").isObject()) {
       try {
@@ -86,7 +75,7 @@ public final class JobSubmitter {
   private JsonNode post(String directory, ObjectNode settings, Submission submission, String key) {
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", directory).put("priority", submission.priority());
     body.set("settings", settings);
-    return client.retrying(() -> client.post("/api/v1/runs", key, submission.nodes() == 0 ? body : body.put("nodes", submission.nodes())));
+    return client.retrying(() -> client.post("/api/v1/runs", key, body.put("nodes", submission.nodes())));
   }
 
   /** The recording that the network in a directory has learned, or the fits of its cross-validation, if it is still there. */

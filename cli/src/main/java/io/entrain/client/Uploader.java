@@ -53,7 +53,7 @@ final class Uploader {
    * @param files by their names on the cluster; none is a link
    * @param there how the nodes describe the directory
    * @param replaces as in {@link Upload}
-   * @param origin likewise; nodes of earlier releases do not get it
+   * @param origin likewise
    */
   String send(
       String given, NavigableMap<String, Path> files, String directory, JsonNode there, @Nullable String replaces,
@@ -65,7 +65,7 @@ final class Uploader {
       throw new ConfigException(
           given + ": has " + DirectorySender.size(bytes) + ": must have at most " + DirectorySender.size(limit) + " to be sent");
     }
-    Upload upload = new Upload(directory, checksums(files, bytes), replaces, there.has("origin") ? origin : null);
+    Upload upload = new Upload(directory, checksums(files, bytes), replaces, origin);
     List<Upload.Part> parts = upload.parts();
     for (JsonNode state = offer(upload); !state.path("missing").isEmpty(); state = offer(upload)) {
       long done = bytes - state.path("missing").valueStream().mapToLong(number -> parts.get(number.asInt()).length()).sum();

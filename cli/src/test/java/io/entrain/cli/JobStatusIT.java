@@ -50,8 +50,7 @@ class JobStatusIT {
       assertThat(list.err()).contains("new-network: running tasks, 0 of 2 done; started ", "new-network: last progress ");
       assertThat(metrics(node)).containsPattern("entrain_run_info.kind=.sweep.,owner=.anna.,.*stage=.running tasks")
           .containsPattern("entrain_run_tasks\\{.*} 2.0")
-          .contains("entrain_run_loop{", "entrain_run_last_loop{", "entrain_run_checkpoint_loop{", "entrain_run_recoveries{")
-          .contains("entrain_run_loop_seconds{", "entrain_run_rate_hertz{", "entrain_run_correlation{", "entrain_run_waiting_seconds{");
+          .contains("entrain_run_recoveries{", "entrain_run_waiting_seconds{").doesNotContain("entrain_run_loop{");
 
       assertThat(node.as("anna", 0, "status").out()).containsPattern("progress +\\S+ ago");
       String before = lastProgress(node);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.cluster.transfer.FileTree;
+import io.entrain.cluster.transfer.Parts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Sends to and fetches from a node with prepared answers. */
 class TransfersTest implements TransferListener {
   private static final String RUN = "200 {\"directory\": \"data\", \"state\": \"running\"}";
-  private static final String OTHER_NETWORK = "200 {\"exists\": true, \"sent\": false, \"network\": {}}";
+  private static final String OTHER_NETWORK = "200 {\"exists\": true, \"sent\": false, \"identity\": {}}";
 
   private List<String> requests = List.of();
   private final List<String> notices = new ArrayList<>();
@@ -74,7 +75,7 @@ class TransfersTest implements TransferListener {
     assertThat(folder.resolve("copy/.fetching/a")).hasContent("aaa");
     fetch(RUN, "200 {}", listing("a", "b"), OTHER_NETWORK, "200 aaa", StubNode.DAMAGED, "200 bbb");
     assertThat(folder.resolve("copy/b")).hasContent("bbb");
-    assertThat(requests.getLast()).as("a shorter part after the failure").contains("&length=");
+    assertThat(requests.getLast()).as("a shorter part after the failure").endsWith("&length=" + Parts.BYTES / 4);
   }
 
   @Test
@@ -87,11 +88,6 @@ class TransfersTest implements TransferListener {
   void shouldPreferADirectoryThatWasPutIntoTheRootButSayThatItDiffers() throws IOException {
     assertThat(provide(OTHER_NETWORK)).isEqualTo(folder.resolve("data").toString());
     assertThat(notices).singleElement().asString().contains("uses its own", "--as");
-  }
-
-  @Test
-  void shouldSendNothingToNodesOfAnEarlierRelease() throws IOException {
-    assertThat(provide("404 {}")).isEqualTo(folder.resolve("data").toString());
   }
 
   @Test

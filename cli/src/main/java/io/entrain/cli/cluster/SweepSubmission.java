@@ -60,7 +60,7 @@ public record SweepSubmission(ControlClient client, Path root, Screen screen) {
   private JsonNode submit(String directory, int loops) {
     ObjectNode body = JsonNodeFactory.instance.objectNode().put("directory", directory);
     body.set("settings", new RunOptions(TrainOptions.ofLoops(loops), 0, true).toJson());
-    String key = "sweep-" + Sha256.fingerprint(body.toString()); // without the nodes, as in earlier releases
+    String key = "sweep-" + Sha256.fingerprint(body.toString());
     return client.post("/api/v1/runs", key, body.put("nodes", 1));
   }
 

@@ -76,9 +76,9 @@ public final class RunText {
     if (run.path("completed_loop").asInt() <= 1) {
       return ""; // the first loop is slow, because code is compiled in it
     }
-    JsonNode progress = run.path("last_progress"); // missing in the answers of early releases
+    Instant progress = Instant.parse(run.path("last_progress").asText());
     Duration step = Duration.ofMillis(Math.round(1000 * loop.path("elapsed_seconds").asDouble()));
-    if (progress.isTextual() && TimeLeft.isStalled(Duration.between(Instant.parse(progress.asText()), now), step)) {
+    if (TimeLeft.isStalled(Duration.between(progress, now), step)) {
       return "";
     }
     int left = run.path("last_loop").asInt() - run.path("completed_loop").asInt();

@@ -93,12 +93,12 @@ final class MetricsPage implements AutoCloseable {
                 gauge("entrain.run.recoveries", "Number of recoveries of the run."), _ -> true, run -> run.progress().recoveries()),
             ofTasks("entrain.run.tasks", "Number of fits of a cross-validation, or of networks of a sweep.", JobProgress::tasks),
             ofTasks("entrain.run.tasks.done", "Number of these that are complete.", JobProgress::tasksDone),
-            ofRun("entrain.run.loop", "Last completed loop.", RunView.Progress::completedLoop),
-            ofRun("entrain.run.last.loop", "Last loop of the run; 0: not known yet.", RunView.Progress::lastLoop),
-            ofRun("entrain.run.checkpoint.loop", "Loop of the newest checkpoint.", RunView.Progress::checkpointLoop),
-            ofRun("entrain.run.loop.seconds", "Wall time of the last loop.", run -> ofLoop(run, LoopView::elapsedSeconds)),
-            ofRun("entrain.run.rate.hertz", "Mean firing rate in the last loop.", run -> ofLoop(run, LoopView::rateHz)),
-            ofRun(
+            ofLoops("entrain.run.loop", "Last completed loop.", RunView.Progress::completedLoop),
+            ofLoops("entrain.run.last.loop", "Last loop of the run; 0: not known yet.", RunView.Progress::lastLoop),
+            ofLoops("entrain.run.checkpoint.loop", "Loop of the newest checkpoint.", RunView.Progress::checkpointLoop),
+            ofLoops("entrain.run.loop.seconds", "Wall time of the last loop.", run -> ofLoop(run, LoopView::elapsedSeconds)),
+            ofLoops("entrain.run.rate.hertz", "Mean firing rate in the last loop.", run -> ofLoop(run, LoopView::rateHz)),
+            ofLoops(
                 "entrain.run.correlation", "Mean correlation with the targets in the last loop.",
                 run -> ofLoop(run, LoopView::correlation)));
   }
@@ -146,9 +146,11 @@ final class MetricsPage implements AutoCloseable {
         "stage", run.jobProgress().stage());
   }
 
-  /** Runs without loops of their own have these series, too, because dashboards may expect them for each run. */
-  private RunGauge ofRun(String name, String description, ToDoubleFunction<RunView.Progress> value) {
-    return new RunGauge(gauge(name, description), _ -> true, run -> value.applyAsDouble(run.progress()));
+  /** Only trainings and fits have loops of their own. */
+  private RunGauge ofLoops(String name, String description, ToDoubleFunction<RunView.Progress> value) {
+    return new RunGauge(
+        gauge(name, description), run -> run.settings().job() == null || run.settings().job() instanceof Job.Fit,
+        run -> value.applyAsDouble(run.progress()));
   }
 
   private RunGauge ofTasks(String name, String description, ToDoubleFunction<JobProgress> value) {

@@ -40,16 +40,17 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     return scala(Stream.concat(SETTINGS.stream(), Stream.of(TOKEN, RefusedNodes.MEMBER)).toList());
   }
 
-  /** {@code toCheck}: what the other node has sent. One of an earlier release sends no value for its token; its protocol differs, too. */
+  /** {@code toCheck}: what the other node has sent. Its other keys are known only if it has the same protocol. */
   @Override
   public ConfigValidation check(Config toCheck, Config actualConfig) {
-    if (toCheck.hasPath(TOKEN) && toCheck.hasPath(RefusedNodes.MEMBER) && !toCheck.getString(TOKEN).equals(actualConfig.getString(TOKEN))) {
+    ConfigValidation settings = JoinConfigCompatChecker.fullMatch(scala(SETTINGS), toCheck, actualConfig);
+    if (!(settings instanceof Invalid) && !toCheck.getString(TOKEN).equals(actualConfig.getString(TOKEN))) {
       String member = SafeText.ascii(toCheck.getString(RefusedNodes.MEMBER));
       String address = member.substring(member.lastIndexOf(' ') + 1);
       String message = member + " " + OTHER_TOKEN;
       RefusedNodes.by(actualConfig.getString(RefusedNodes.MEMBER)).add(address, message, System.nanoTime());
       return new Invalid(scala(List.of(message)));
     }
-    return JoinConfigCompatChecker.fullMatch(scala(SETTINGS), toCheck, actualConfig);
+    return settings;
   }
 }

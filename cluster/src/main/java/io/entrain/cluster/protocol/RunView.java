@@ -30,7 +30,7 @@ public record RunView(
   /** A run without an owner or a fixed number of nodes, which does not wait. */
   public RunView(
       String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
-    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", "", ""), JobProgress.NONE);
+    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", ""), JobProgress.NONE);
   }
 
   /**
@@ -40,9 +40,8 @@ public record RunView(
    * @param owner who submitted it; empty: the holder of the cluster's token, or not known
    * @param changedBy who last paused, resumed, stopped or cancelled it, or changed its priority; empty: nobody, or as for {@code owner}
    * @param waitingFor what it waits for; empty: it does not wait
-   * @param advice always empty; clients of release 0.4.0 read it
    */
-  public record Sharing(int nodes, String owner, String changedBy, String waitingFor, String advice) {}
+  public record Sharing(int nodes, String owner, String changedBy, String waitingFor) {}
 
   /**
    * How far a run is.

@@ -43,7 +43,7 @@ final class RunViews {
             loop,
             lastProgress),
         record.times(),
-        new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor, ""),
+        new RunView.Sharing(entry.request().nodes(), entry.request().owner(), entry.changedBy(), waitingFor),
         switch (record.state()) {
           case RUNNING -> job;
           case COMPLETED -> new JobProgress("", job.tasks(), job.tasks());

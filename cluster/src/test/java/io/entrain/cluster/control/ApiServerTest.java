@@ -67,7 +67,7 @@ class ApiServerTest {
           new RunOptions(TrainOptions.ofLoops(10), 0),
           new RunView.Progress(3, 10, 2, 0, "", null, NOON),
           new RunTimes(NOON, NOON, NOON, null),
-          new RunView.Sharing(0, "", "", "waits for \"n1\"", ""),
+          new RunView.Sharing(0, "", "", "waits for \"n1\""),
           JobProgress.NONE);
   private static final RunEvent EVENT =
       new RunEvent(7, NOON, "r1", RunEvent.Kind.STATE, Cause.USER, RunState.RUNNING, "the run is running", null);
