@@ -4,27 +4,23 @@ import hashlib
 import http.client
 import json
 import os
-import socket
 import ssl
 import time
-import urllib.error
 import urllib.parse
-import urllib.request
 import uuid
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, TypeVar, Union
+from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
 from . import arguments, command, http_download, http_upload, scan_request, transfer
 from .command import EntrainError
+from .http_connection import Connection, NoNodeAnswersError
 from .record import Record
 
 _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
-_TIMEOUT_S = 30
 _WAIT_S = 15
 _RETRY_S = 60
-_T = TypeVar("_T")
 
 
 def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
@@ -57,13 +53,11 @@ class Cluster:
     """A cluster of nodes. Created by :func:`connect`."""
 
     def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext], ca: Union[str, Path, None] = None) -> None:
-        self._addresses = [address.strip().rstrip("/") for address in addresses]
-        self._token = token
-        self._context = context
+        self._connection = Connection(addresses, token, context)
         self._ca = None if ca is None else os.path.abspath(ca)
 
     def __repr__(self) -> str:
-        return f"cluster at {self._addresses[0]}"
+        return f"cluster at {self._connection.addresses[0]}"
 
     def nodes(self) -> List[Record]:
         """The nodes of the cluster."""
@@ -115,7 +109,7 @@ class Cluster:
         return Run(self, self.request("POST", "runs", body, key)["id"])
 
     def _transfer(self, *words: object) -> Record:
-        return transfer.run(transfer.Access(self._addresses, self._token, self._ca), *words)
+        return transfer.run(transfer.Access(self._connection.addresses, self._connection.token, self._ca), *words)
 
     def submit_fit(
         self,
@@ -282,43 +276,14 @@ class Cluster:
         headers = {"Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        return self._send(method, path, headers, None if body is None else json.dumps(body, default=_number).encode(), _record)
+        data = None if body is None else json.dumps(body, default=_number).encode()
+        return self._connection.send(method, path, headers, data, _record)
 
     def _post_part(self, path: str, part: bytes) -> None:
-        self._send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
+        self._connection.send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
 
     def _get_part(self, path: str) -> bytes:
-        return self._send("GET", path, {}, None, _checked)
-
-    def _send(
-        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
-    ) -> _T:
-        headers = {"Authorization": f"Bearer {self._token}", **headers}
-        problems = []
-        attempts = list(self._addresses)
-        for address in attempts:
-            request = urllib.request.Request(f"{address}/api/v1/{path}", data=data, headers=headers, method=method)
-            try:
-                with urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context) as response:
-                    answer = read(response)
-            except urllib.error.HTTPError as e:
-                if e.code < 500:
-                    raise (transfer.RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
-                problems.append(f"{address}: {_detail(e)}")
-            except (OSError, ValueError, http.client.HTTPException) as e:
-                if isinstance(e, socket.timeout) and attempts.count(address) == 1:
-                    attempts.append(address)  # a firewall may have forgotten the connection, so a new one may work
-                else:
-                    problems.append(f"{address}: {getattr(e, 'reason', None) or e}")
-            else:
-                self._addresses.remove(address)
-                self._addresses.insert(0, address)
-                return answer
-        raise NoNodeAnswersError("no node answers: " + "; ".join(problems))
-
-
-class NoNodeAnswersError(EntrainError):
-    """No node of the cluster can be reached at the moment."""
+        return self._connection.send("GET", path, {}, None, _checked)
 
 
 def _fit_options(
@@ -364,14 +329,6 @@ def _checked(response: http.client.HTTPResponse) -> bytes:
     if hashlib.sha256(part).hexdigest() != response.headers["Entrain-Sha256"]:
         raise ValueError("a part of a file has arrived with a wrong checksum")
     return part
-
-
-def _detail(error: urllib.error.HTTPError) -> str:
-    text = error.read().decode(errors="replace")
-    try:
-        return json.loads(text)["detail"]
-    except (ValueError, KeyError, TypeError):
-        return text or f"status {error.code}"
 
 
 class Run:

@@ -1,9 +1,7 @@
 """Tests of sending and fetching. They need the entrain command, and a node in $ENTRAIN_ADDRESS and $ENTRAIN_TOKEN."""
 
 import contextlib
-import io
 import os
-import socket
 import tempfile
 import unittest
 from pathlib import Path
@@ -142,14 +140,6 @@ class WithoutEngineTest(unittest.TestCase):
         (self.folder / "cross-validation-plan.json").write_text("{}")
         with self.assertRaisesRegex(entrain.EntrainError, "another network than the run"):
             run.fetch(self.folder, replace=True)
-
-    def test_repeats_a_request_once_on_a_new_connection(self) -> None:
-        with mock.patch("urllib.request.urlopen", side_effect=[socket.timeout("timed out"), io.BytesIO(b'{"nodes": []}')]) as opened:
-            entrain.connect("http://127.0.0.1:1", "secret")
-        self.assertEqual(opened.call_count, 2)
-        with mock.patch("urllib.request.urlopen", side_effect=socket.timeout("timed out")) as opened:
-            self.assertRaisesRegex(entrain.EntrainError, "no node answers: .*timed out", entrain.connect, "http://127.0.0.1:1", "secret")
-        self.assertEqual(opened.call_count, 2)
 
 
 if __name__ == "__main__":

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ClientTrust;
 import io.entrain.cluster.transfer.Parts;
 import io.entrain.config.ConfigException;
+import io.entrain.files.SafeText;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -59,6 +62,7 @@ public final class ControlClient {
   private static final int NO_CONTENT = 204;
   private static final String KEY = "Idempotency-Key";
   private static final int OK = 200;
+  private static final int REDIRECT = 300;
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORISED = 401;
   private static final int FORBIDDEN = 403;
@@ -70,6 +74,8 @@ public final class ControlClient {
   private final AccessToken token;
   private final @Nullable ClientTrust trust;
   private final String advice;
+  /** The nodes that are known to have the release of this client. */
+  private final Set<URI> sameRelease = new HashSet<>();
   private boolean answered;
   private LongConsumer pause = LockSupport::parkNanos;
   private int transferMillis = TRANSFER_READ_MILLIS;
@@ -93,8 +99,17 @@ public final class ControlClient {
     }
   }
 
-  /** {@code checksum}: of a part of a file; null for other bodies. */
-  private record Answer(int status, byte[] body, @Nullable String checksum) {}
+  /** {@code checksum}: of a part of a file; null for other bodies. {@code release}: of the node; null if it names none. */
+  private record Answer(int status, byte[] body, @Nullable String checksum, @Nullable String release) {}
+
+  /** A node has another release than this client. */
+  private static final class OtherReleaseException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    OtherReleaseException(@Nullable String release) {
+      super(release == null ? "is a node of an earlier release, or no node" : "has release " + SafeText.ascii(release));
+    }
+  }
 
   /** Reads a successful answer. If it fails, the next node is asked. */
   private interface Reading<T> {
@@ -229,6 +244,7 @@ public final class ControlClient {
   private <T> T send(Request request, Reading<T> reading) {
     List<String> problems = new ArrayList<>();
     int refusals = 0;
+    int otherReleases = 0;
     Deque<URI> untried = new ArrayDeque<>(addresses);
     Set<URI> repeated = new HashSet<>();
     while (!untried.isEmpty()) {
@@ -237,7 +253,7 @@ public final class ControlClient {
         throw new ControlException(Kind.INTERRUPTED, "interrupted");
       }
       try {
-        Answer answer = request.isLarge() ? exchangeInTime(address, request) : exchange(address, request);
+        Answer answer = exchangeWithSameRelease(address, request);
         if (answer.status < SERVER_ERROR) {
           answered = true;
           prefer(address);
@@ -251,11 +267,38 @@ public final class ControlClient {
         } else {
           problems.add(address + ": " + reason(address, e));
           refusals += e instanceof ConnectException ? 1 : 0;
+          otherReleases += e instanceof OtherReleaseException ? 1 : 0;
         }
       }
     }
+    if (otherReleases > 0 && (!answered || otherReleases == addresses.size())) {
+      throw new ControlException(
+          Kind.BAD_INPUT,
+          "this client has release %s, and needs nodes of the same release: %s; install the release of the nodes, or update them"
+              .formatted(Release.version(), String.join("; ", problems)));
+    }
     boolean noCluster = !answered && refusals == addresses.size();
     throw new ControlException(Kind.UNREACHABLE, "no node answers: " + String.join("; ", problems) + (noCluster ? advice : ""));
+  }
+
+  /** A node is asked for its release before it gets a request that changes something. */
+  private Answer exchangeWithSameRelease(URI address, Request request) throws IOException {
+    if (request.headers.containsKey(KEY) && !sameRelease.contains(address)) {
+      requireSameRelease(address, exchange(address, new Request("/health/live", Map.of(), null)));
+    }
+    Answer answer = request.isLarge() ? exchangeInTime(address, request) : exchange(address, request);
+    requireSameRelease(address, answer);
+    return answer;
+  }
+
+  /** Errors of the HTTP server itself name no release, and are reported as they are. */
+  private void requireSameRelease(URI address, Answer answer) throws OtherReleaseException {
+    if (ReleaseHeader.matches(Release.version(), answer.release)) {
+      sameRelease.add(address);
+    } else if (answer.release != null || answer.status < REDIRECT || answer.status == NOT_FOUND) {
+      sameRelease.remove(address);
+      throw new OtherReleaseException(answer.release);
+    }
   }
 
   /** Whether an open connection has timed out. A firewall may have forgotten it, so a new one may work. */
@@ -307,7 +350,9 @@ public final class ControlClient {
     }
     int status = connection.getResponseCode();
     try (InputStream body = status < BAD_REQUEST ? connection.getInputStream() : connection.getErrorStream()) {
-      return new Answer(status, body == null ? new byte[0] : body.readAllBytes(), connection.getHeaderField(Parts.CHECKSUM_HEADER));
+      return new Answer(
+          status, body == null ? new byte[0] : body.readAllBytes(), connection.getHeaderField(Parts.CHECKSUM_HEADER),
+          connection.getHeaderField(ReleaseHeader.NAME));
     }
   }
 
@@ -319,7 +364,7 @@ public final class ControlClient {
 
   private static void requireSuccess(Answer answer) {
     int status = answer.status;
-    if (status >= OK && status < OK + 100) {
+    if (status >= OK && status < REDIRECT) {
       return;
     }
     String detail = detail(answer);

@@ -255,19 +255,22 @@ class RemoteClientIT {
         "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\"\n"
             .formatted(ProcessHandle.current().info().command().orElseThrow(), classes, Main.class.getName());
     assertThat(Files.writeString(laptop.resolve("entrain"), script).toFile().setExecutable(true)).isTrue();
-    runPython("TransferTest");
+    runPython("test_cluster.TransferTest");
   }
 
   @Test
   void shouldSendAndFetchFromPythonWithoutTheEngine() throws IOException, InterruptedException {
-    runPython("WithoutEngineTest");
+    runPython("test_cluster.WithoutEngineTest", "test_connection");
   }
 
-  private void runPython(String tests) throws IOException, InterruptedException {
-    ProcessBuilder python =
-        new ProcessBuilder("/usr/bin/python3", "-B", "../python/tests/test_cluster.py", tests).redirectErrorStream(true);
+  private void runPython(String... tests) throws IOException, InterruptedException {
+    ProcessBuilder python = new ProcessBuilder("/usr/bin/python3", "-B", "-m", "unittest").redirectErrorStream(true);
+    python.command().addAll(List.of(tests));
     python.environment().putAll(node.environment("anna"));
-    python.environment().putAll(Map.of("PYTHONPATH", "../python", "ENTRAIN_HOME", laptop.toString()));
+    python.environment().putAll(
+        Map.of(
+            "PYTHONPATH", Path.of("../python").toAbsolutePath() + ":" + Path.of("../python/tests").toAbsolutePath(), "ENTRAIN_HOME",
+            laptop.toString()));
     Process process = python.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();

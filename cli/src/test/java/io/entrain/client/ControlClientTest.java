@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.entrain.client.ControlException.Kind;
+import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.CertificateAuthority;
 import io.entrain.cluster.security.KeyAlgorithm;
@@ -62,9 +63,8 @@ class ControlClientTest {
   }
 
   private Stub answering(int status, String body) throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     List<HttpExchange> requests = new CopyOnWriteArrayList<>();
-    server.createContext("/", exchange -> {
+    HttpServer server = StubNode.serving(exchange -> {
       requests.add(exchange);
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(status, bytes.length);
@@ -72,7 +72,6 @@ class ControlClientTest {
         out.write(bytes);
       }
     });
-    server.start();
     servers.add(server);
     return new Stub("http://127.0.0.1:" + server.getAddress().getPort(), requests);
   }
@@ -110,9 +109,8 @@ class ControlClientTest {
 
   @Test
   void shouldRepeatItsFirstRequestOnANewConnectionIfTheAnswerIsLost() throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     AtomicBoolean first = new AtomicBoolean(true);
-    server.createContext("/", exchange -> {
+    HttpServer server = StubNode.serving(exchange -> {
       if (!first.getAndSet(false)) {
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
@@ -120,7 +118,6 @@ class ControlClientTest {
         }
       }
     });
-    server.start();
     servers.add(server);
     ControlClient client = client("http://127.0.0.1:" + server.getAddress().getPort());
     client.limitTransfersTo(Duration.ofSeconds(3));
@@ -201,6 +198,29 @@ class ControlClientTest {
     assertThat(second.getRequestHeaders().getFirst("Idempotency-Key"))
         .isNotBlank()
         .isEqualTo(first.getRequestHeaders().getFirst("Idempotency-Key"));
+  }
+
+  @Test
+  void shouldChangeNothingOnANodeOfAnotherReleaseAndSayWhichOneItNeeds() throws IOException {
+    List<String> methods = new CopyOnWriteArrayList<>();
+    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", exchange -> {
+      methods.add(exchange.getRequestMethod());
+      exchange.sendResponseHeaders(200, -1);
+    });
+    server.start();
+    servers.add(server);
+    String earlier = "http://127.0.0.1:" + server.getAddress().getPort();
+    assertThatThrownBy(() -> client(earlier).get("/x")).hasMessageContaining("needs nodes of the same release: " + earlier);
+    assertThatThrownBy(() -> client(earlier).post("/x")).hasMessageContaining("needs nodes of the same release: " + earlier);
+    assertThat(client(earlier, answering(200, "{\"a\": 1}").address()).post("/x").path("a").asInt()).isEqualTo(1);
+    assertThat(methods).containsOnly("GET");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1.2.0, 1.2.0, true", "1.2.0, 1.3.0, false", "1.2.0, , false", "(development), 1.2.0, true", "1.2.0, (development), true"})
+  void shouldUseOnlyNodesOfItsOwnRelease(String client, String node, boolean usable) {
+    assertThat(ReleaseHeader.matches(client, node)).isEqualTo(usable);
   }
 
   @Test

@@ -1,8 +1,11 @@
 package io.entrain.client;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.transfer.Parts;
+import io.entrain.provenance.Release;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -26,8 +29,7 @@ final class StubNode implements AutoCloseable {
   /** {@code answers}: status and body, such as {@code 200 {}}. */
   StubNode(String... answers) throws IOException {
     Deque<String> left = new ArrayDeque<>(List.of(answers));
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", exchange -> {
+    server = serving(exchange -> {
       requests.add(exchange.getRequestURI().toString());
       String next = left.size() > 1 ? left.remove() : left.element();
       String[] answer = next.split(" ", 2);
@@ -38,7 +40,21 @@ final class StubNode implements AutoCloseable {
         out.write(body);
       }
     });
+  }
+
+  /** Starts a server that names the release of this program, as a node does. The handler gets all requests but those for its health. */
+  static HttpServer serving(HttpHandler handler) throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", exchange -> {
+      exchange.getResponseHeaders().add(ReleaseHeader.NAME, Release.version());
+      if (exchange.getRequestURI().getPath().equals("/health/live")) {
+        exchange.sendResponseHeaders(200, -1);
+      } else {
+        handler.handle(exchange);
+      }
+    });
     server.start();
+    return server;
   }
 
   /** The requested paths, in order. */

@@ -19,10 +19,12 @@ import akka.stream.javadsl.Sink;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.Route.Access;
 import io.entrain.cluster.control.Route.Body;
+import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.transfer.Parts;
 import io.entrain.files.SafeText;
+import io.entrain.provenance.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,9 @@ final class RequestFilter {
   private static final int FORBIDDEN = 403;
   private static final Caller ANYBODY = new Caller("", Level.READ);
   private static final List<HttpHeader> ALWAYS =
-      List.of(RawHeader.create("Cache-Control", "no-store"), RawHeader.create("X-Content-Type-Options", "nosniff"));
+      List.of(
+          RawHeader.create("Cache-Control", "no-store"), RawHeader.create("X-Content-Type-Options", "nosniff"),
+          RawHeader.create(ReleaseHeader.NAME, Release.version()));
   private static final HttpHeader CLOSE = Connection.create("close");
 
   private final ActorSystem<?> system;

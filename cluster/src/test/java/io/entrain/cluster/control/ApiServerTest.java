@@ -10,6 +10,7 @@ import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.OperationView;
+import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
@@ -24,6 +25,7 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.HostCheck;
 import io.entrain.cluster.security.LoopbackCertificates;
 import io.entrain.cluster.security.TlsMaterial;
+import io.entrain.provenance.Release;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -199,6 +201,12 @@ class ApiServerTest {
     assertThat(send("GET", "/health/live", null).statusCode()).isEqualTo(200);
     assertThat(send("GET", "/health/ready", null).statusCode()).isEqualTo(200);
     assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void shouldNameItsReleaseAlsoWithoutAToken() throws Exception {
+    assertThat(send("GET", "/health/live", null).headers().firstValue(ReleaseHeader.NAME)).contains(Release.version());
+    assertThat(authenticated("GET", "/api/v1/runs/r2", null).headers().firstValue(ReleaseHeader.NAME)).contains(Release.version());
   }
 
   @Test

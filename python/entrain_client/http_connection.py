@@ -1,0 +1,103 @@
+"""Sends the requests of the control API to the nodes of a cluster."""
+
+import http.client
+import json
+import socket
+import ssl
+import urllib.error
+import urllib.request
+from email.message import Message
+from typing import Callable, Iterable, Mapping, Optional, Set, TypeVar
+
+from .command import EntrainError
+from .transfer import RefusedError
+
+_TIMEOUT_S = 30
+_T = TypeVar("_T")
+
+
+class NoNodeAnswersError(EntrainError):
+    """No node of the cluster can be reached at the moment."""
+
+
+class _OtherReleaseError(OSError):
+    """A node has another release than this client."""
+
+
+class Connection:
+    """Tries the nodes one after the other until one answers, and a silent one twice. The one that has answered last comes first."""
+
+    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext]) -> None:
+        self.addresses = [address.strip().rstrip("/") for address in addresses]
+        self.token = token
+        self._context = context
+        self._same_release: Set[str] = set()
+        self._answered = False
+
+    def send(
+        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
+    ) -> _T:
+        """Returns what ``read`` makes of the response. ``path`` is relative to /api/v1."""
+        headers = {"Authorization": f"Bearer {self.token}", **headers}
+        problems = []
+        other_releases = 0
+        attempts = list(self.addresses)
+        for address in attempts:
+            try:
+                if method != "GET" and address not in self._same_release:  # a node of another release must not change anything
+                    self._open(address, urllib.request.Request(f"{address}/health/live")).close()
+                with self._open(address, urllib.request.Request(f"{address}/api/v1/{path}", data, headers, method=method)) as response:
+                    answer = read(response)
+            except urllib.error.HTTPError as e:
+                if e.code < 500:
+                    raise (RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
+                problems.append(f"{address}: {_detail(e)}")
+            except (OSError, ValueError, http.client.HTTPException) as e:
+                if isinstance(e, socket.timeout) and attempts.count(address) == 1:
+                    attempts.append(address)  # a firewall may have forgotten the connection, so a new one may work
+                else:
+                    problems.append(f"{address}: {getattr(e, 'reason', None) or e}")
+                    other_releases += isinstance(e, _OtherReleaseError)
+            else:
+                self.addresses.remove(address)
+                self.addresses.insert(0, address)
+                self._answered = True
+                return answer
+        if other_releases and (not self._answered or other_releases == len(self.addresses)):
+            raise EntrainError(
+                f"this client has release {_release()}, and needs nodes of the same release: {'; '.join(problems)}; "
+                "install the release of the nodes, or update them")
+        raise NoNodeAnswersError("no node answers: " + "; ".join(problems))
+
+    def _open(self, address: str, request: urllib.request.Request) -> http.client.HTTPResponse:
+        try:
+            response: http.client.HTTPResponse = urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context)
+        except urllib.error.HTTPError as e:
+            if e.code == 404 or "Entrain-Release" in e.headers:  # errors of the HTTP server itself name no release
+                self._require_same_release(address, e.headers, e.close)
+            raise
+        self._require_same_release(address, response.headers, response.close)
+        return response
+
+    def _require_same_release(self, address: str, headers: Message, close: Callable[[], None]) -> None:
+        """Classes that were not packaged have no release number, and go with any release."""
+        release = headers.get("Entrain-Release")
+        if release not in (_release(), "(development)"):
+            close()
+            self._same_release.discard(address)
+            raise _OtherReleaseError("is a node of an earlier release, or no node" if release is None else f"has release {release}")
+        self._same_release.add(address)
+
+
+def _release() -> str:
+    from . import __version__  # the package defines it after it has imported this module
+
+    return __version__
+
+
+def _detail(error: urllib.error.HTTPError) -> str:
+    text = error.read().decode(errors="replace")
+    try:
+        return str(json.loads(text)["detail"])
+    except (ValueError, KeyError, TypeError):
+        return text or f"status {error.code}"

@@ -1,0 +1,65 @@
+"""Tests of the connection to a cluster. They need no node, but start servers of their own on this machine."""
+
+import http.server
+import socket
+import threading
+import unittest
+from typing import List, Mapping, Optional, Tuple
+from unittest import mock
+
+import entrain_client as entrain
+
+OWN_RELEASE = {"Entrain-Release": entrain.__version__}
+
+
+class ConnectionTest(unittest.TestCase):
+    def server(self, headers: Mapping[str, str] = OWN_RELEASE, status: int = 200) -> Tuple[str, List[Tuple[str, Optional[str]]]]:
+        """Returns the address of a server with a fixed answer, and the method and the token of each request that it gets."""
+        requests: List[Tuple[str, Optional[str]]] = []
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def answer(self) -> None:
+                requests.append((self.command, self.headers["Authorization"]))
+                self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                self.send_response(status)
+                for name, value in headers.items():
+                    self.send_header(name, value)
+                self.end_headers()
+                self.wfile.write(b'{"nodes": []}')
+
+            do_GET = do_POST = do_CONNECT = answer  # noqa: N815
+
+            def log_message(self, *_: object) -> None:
+                pass
+
+        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"http://127.0.0.1:{server.server_port}", requests
+
+    def test_repeats_a_request_once_on_a_new_connection(self) -> None:
+        node, _ = self.server()
+        silence = socket.timeout("timed out")
+        answer = mock.MagicMock(headers=OWN_RELEASE)
+        answer.__enter__.return_value.read.return_value = b'{"nodes": []}'
+        with mock.patch("urllib.request.OpenerDirector.open", side_effect=[silence, answer]) as opened:
+            entrain.connect(node, "secret")
+        self.assertEqual(opened.call_count, 2)
+        with mock.patch("urllib.request.OpenerDirector.open", side_effect=silence) as opened:
+            self.assertRaisesRegex(entrain.EntrainError, "no node answers: .*timed out", entrain.connect, node, "secret")
+        self.assertEqual(opened.call_count, 2)
+
+    def test_says_that_it_needs_nodes_of_its_own_release(self) -> None:
+        for headers, found in (({}, "an earlier release"), ({"Entrain-Release": "99.0.0"}, "has release 99.0.0")):
+            with self.assertRaisesRegex(entrain.EntrainError, f"needs nodes of the same release: .*{found}"):
+                entrain.connect(self.server(headers)[0], "secret")
+
+    def test_changes_nothing_on_a_node_of_another_release(self) -> None:
+        (other, refused), (own, accepted) = self.server({}), self.server()
+        entrain.Cluster([other, own], "secret", None).remove("data")
+        self.assertEqual((refused, accepted[-1]), ([("GET", None)], ("POST", "Bearer secret")))
+
+
+if __name__ == "__main__":
+    unittest.main()
