@@ -28,7 +28,7 @@ from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
 
-__version__ = "0.8.0"
+__version__ = "0.9.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "FoldEffects",
