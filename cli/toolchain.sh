@@ -6,7 +6,7 @@
 # Functions set variables instead of printing their results, because a subshell takes as long as the rest of a search.
 
 least_java=25
-temurin_version=25.0.3_9
+temurin_version=25.0.5.1_2
 maven_version=3.9.16
 
 caches=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/entrain
@@ -77,7 +77,7 @@ choose_installed_jdk() {
 require_jdk() {
   choose_installed_jdk && return
   platform=$(uname -s)-$(uname -m) # machines of several kinds can share a home directory
-  jdk=$toolchain/jdk-$least_java-$platform
+  jdk=$toolchain/jdk-$least_java-$platform-$temurin_version
   provide "$jdk" javac "a JDK of release $least_java or newer"
 }
 
@@ -148,10 +148,10 @@ describe() {
   fi
   tool="JDK $least_java" size='about 150 MB' package=openjdk=$least_java url=
   case $platform in
-    Linux-x86_64) archive=x64_linux sha256=69264a7a211bf5029830d07bc3370f879769d62ebc5b5488e90c9343a2da0e1f ;;
-    Linux-aarch64) archive=aarch64_linux sha256=3e4287cb98870ba824ed698854bdc27cff984254caf66dd12cc291e7bfdde26b ;;
-    Darwin-x86_64) archive=x64_mac sha256=4c539a18b4d656960ff6766727e9ca546fc17f7a29714dba9e7b47bdcb37c447 ;;
-    Darwin-arm64) archive=aarch64_mac sha256=7baab4d69a15554e119b86ff78d40e3fdc28819b5b322955c913cebfe3f6a37c ;;
+    Linux-x86_64) archive=x64_linux sha256=760f91b22c3efc9bd1b64ff950598231be82928cc807e30691a0e7a2995a62c0 ;;
+    Linux-aarch64) archive=aarch64_linux sha256=c37879e0d08eeb1baa69fcbb7758cd455b7b1c0ceab1e2a136ccb1713c530984 ;;
+    Darwin-x86_64) archive=x64_mac sha256=b4b96fb7b9babd1b4faab1238e1835d0d7dd77b0690d220643c749a9ac00db36 ;;
+    Darwin-arm64) archive=aarch64_mac sha256=248353ea41be39d5d2c1c67c7ce0ae4d1668966aacd0c5308464bc1be42f677b ;;
     *) return ;;
   esac
   url=https://github.com/adoptium/temurin$least_java-binaries/releases/download/jdk-${temurin_version%_*}%2B${temurin_version#*_}
@@ -159,7 +159,8 @@ describe() {
 }
 
 # Downloads the tool with the program $2 into a new folder, and makes the link $1 to it when it is complete. So neither an interruption nor
-# a second process at the same time leaves a part of a tool in use. An environment of conda could not be moved. Must run in a subshell.
+# a second process at the same time leaves a part of a tool in use. An environment of conda could not be moved. The link ends with a
+# hyphen and the pinned version; other versions are removed. Must run in a subshell.
 download() {
   describe "$2"
   if ! { make_private "$toolchain" && is_private "$toolchain" && new=$(mktemp -d "$1.XXXXXX") && touch "$new/incomplete"; }; then
@@ -174,16 +175,24 @@ download() {
   [ ! -L "$1" ] || [ -x "$1/bin/$2" ] || rm -f "$1" # somebody has deleted the tool
   umask 022
   say "no suitable ${tool%% *} was found; downloading $tool ($size) to $toolchain (ENTRAIN_NO_DOWNLOAD=1 prevents this)"
-  { download_with_conda && find_home "$2"; } || { download_archive && find_home "$2"; } || return 1
+  # The makers come first, because conda-forge gets their security fixes late.
+  { download_archive && find_home "$2"; } || { download_with_conda && find_home "$2"; } || return 1
   [ "$2" != javac ] || trust_system_certificates
   rm "$new/incomplete"
   ln -sn "${home#"$toolchain"/}" "$1" 2>/dev/null && trap - EXIT # fails if another process was faster
-  [ -x "$1/bin/$2" ]
+  [ -x "$1/bin/$2" ] || return 1
+  for other in "${1%-*}"*; do # the link and the folder of another pin
+    case $other in
+      "$1" | "$1".*) ;;
+      *) rm -rf "$other" ;;
+    esac
+  done
 }
 
 download_with_conda() {
   find_conda || return 1
   say "  from conda-forge, with ${conda##*/}"
+  rm -rf "$new/files" "$new/archive"
   # shellcheck disable=SC2086
   "$conda" create --yes --prefix "$new/files" --override-channels --channel conda-forge $package >"$toolchain/conda.log" 2>&1 && return
   say "  ${conda##*/} failed; its log is $toolchain/conda.log"

@@ -292,7 +292,8 @@ class ToolchainIT {
   }
 
   @Test
-  void shouldPreferCondaEvenIfOnlyAVariableNamesIt() throws IOException, InterruptedException {
+  void shouldTurnToCondaEvenIfOnlyAVariableNamesIt() throws IOException, InterruptedException {
+    sendRest = CompletableFuture.completedFuture(false);
     script(
         "miniforge/bin/conda",
         """
@@ -302,25 +303,43 @@ class ToolchainIT {
         esac
         """);
     variables.put("CONDA_EXE", folder.resolve("miniforge/bin/conda").toString());
-    assertThat(runMaven(0)).contains("from conda-forge, with conda", "downloaded mvn test");
-    assertThat(requests).isEmpty();
+    assertThat(runMaven(0)).contains("the download failed", "from conda-forge, with conda", "downloaded mvn test");
   }
 
   @Test
-  void shouldTurnToTheMakersIfCondaFails() throws IOException, InterruptedException {
+  void shouldPreferThePinnedArchivesToConda() throws IOException, InterruptedException {
+    script("tools/mamba", "exit 1");
+    assertThat(runMaven(0)).contains("downloaded mvn test").doesNotContain("mamba");
+  }
+
+  @Test
+  void shouldNameTheLogIfCondaFailsToo() throws IOException, InterruptedException {
+    sendRest = CompletableFuture.completedFuture(false);
     script("tools/mamba", "mkdir -p \"$4/lib\"; echo 'no such package'; exit 1");
-    assertThat(runMaven(0)).contains("mamba failed; its log is " + toolchain.resolve("conda.log"), "downloaded mvn test");
+    assertThat(runMaven(1)).contains("mamba failed; its log is " + toolchain.resolve("conda.log"), NEEDS_JDK);
     assertThat(toolchain.resolve("conda.log")).hasContent("no such package");
   }
 
+  @Test
+  void shouldReplaceTheDownloadsOfOtherPins() throws IOException, InterruptedException {
+    runMaven(0);
+    String pinned = Files.readString(folder.resolve("sources/cli/toolchain.sh"));
+    script("sources/cli/toolchain.sh", pinned.replaceAll("(?m)^(temurin|maven)_version=.*", "$1_version=99.1_1"));
+    assertThat(runMaven(0)).containsPattern("downloaded mvn test with .*-99.1_1\n");
+    assertThat(requests).hasSize(4);
+    assertThat(downloadFolders()).hasSize(2).allMatch(download -> download.getFileName().toString().contains("-99.1_1."));
+  }
+
   /**
-   * With the real micromamba. The copy of the script overlooks the JDKs of this machine, and the Maven on the PATH is too old. The new
-   * Maven then downloads a plugin, with the certificates of the new JDK.
+   * With the real micromamba. The copy of the script overlooks the JDKs of this machine and knows no archives, and the Maven on the PATH is
+   * too old. The new Maven then downloads a plugin, with the certificates of the new JDK.
    */
   @Test
   @Tag("slow")
   void shouldGetAJdkAndMavenFromCondaForge() throws IOException, InterruptedException {
-    script("sources/cli/toolchain.sh", Files.readString(Path.of("../cli/toolchain.sh")).replace("choose_installed_jdk && return", ""));
+    script(
+        "sources/cli/toolchain.sh",
+        Files.readString(Path.of("../cli/toolchain.sh")).replace("choose_installed_jdk && return", "").replaceAll("url=.*", "url="));
     script("tools/mvn", "echo Apache Maven 3.6.3");
     variables.putAll(System.getenv());
     variables.put("PATH", folder.resolve("tools") + ":" + System.getenv("PATH"));
