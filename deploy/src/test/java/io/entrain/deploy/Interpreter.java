@@ -1,6 +1,7 @@
 package io.entrain.deploy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Finds a Python for tests. */
@@ -9,6 +10,16 @@ final class Interpreter {
   private static final List<String> CANDIDATES = List.of("/usr/bin/python3", "python3");
 
   private Interpreter() {}
+
+  /** The Python of the slow tests, with current packages from conda-forge. */
+  static String withTools() throws IOException, InterruptedException {
+    Process process = new ProcessBuilder("../.ci/python-tools").redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new AssertionError(output);
+    }
+    return output.lines().toList().getLast();
+  }
 
   /** The first Python that has all packages. If there is none, the test fails. */
   static String with(String... packages) throws IOException, InterruptedException {

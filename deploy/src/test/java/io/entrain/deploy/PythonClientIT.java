@@ -136,16 +136,11 @@ class PythonClientIT {
     }
   }
 
-  /** An interpreter with pandas and mypy. */
-  private String withTools() throws IOException, InterruptedException {
-    return run(Map.of(), TESTS.resolve("../../.ci/python-tools").toString()).lines().toList().getLast();
-  }
-
   @Test
   @Tag("slow")
   void shouldKnowUnitsByTheirIds() throws IOException, InterruptedException {
     try (SharedEngine withDefaultDesign = new SharedEngine(folder)) {
-      assertThat(run(on(withDefaultDesign), withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
+      assertThat(run(on(withDefaultDesign), Interpreter.withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
     }
   }
 
@@ -153,7 +148,7 @@ class PythonClientIT {
   @Tag("slow")
   @Timeout(1800)
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
-    String tools = withTools();
+    String tools = Interpreter.withTools();
     assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString()))
         .contains("done: study", "done: sweeps", "done: connectomes");
     assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
@@ -172,7 +167,7 @@ class PythonClientIT {
         MarkdownCode.in(folder.resolve("docs/tutorials/reaches.md")).stream()
             .collect(Collectors.groupingBy(MarkdownCode::language, Collectors.mapping(MarkdownCode::text, Collectors.joining("\n"))));
 
-    String printed = run(Map.of("PYTHONWARNINGS", "ignore"), withTools(), "-c", Objects.requireNonNull(blocks.get("python")));
+    String printed = run(Map.of("PYTHONWARNINGS", "ignore"), Interpreter.withTools(), "-c", Objects.requireNonNull(blocks.get("python")));
 
     assertThat(printed).isEqualToIgnoringWhitespace(blocks.get("text"));
     assertThat(folder.resolve("reach-trajectories.png")).exists();

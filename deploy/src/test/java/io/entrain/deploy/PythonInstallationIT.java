@@ -31,7 +31,7 @@ class PythonInstallationIT {
 
   @BeforeAll
   static void install() throws IOException, InterruptedException {
-    python = Interpreter.with("setuptools", "wheel", "pip", "h5py", "matplotlib");
+    python = Interpreter.withTools();
     run(
         site, python, "-m", "pip", "install", "--no-build-isolation", "--no-deps", "--no-index", "--target", site.toString(),
         Path.of("..", "python").toAbsolutePath().normalize().toString());
