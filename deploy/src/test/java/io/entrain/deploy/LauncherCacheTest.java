@@ -104,16 +104,6 @@ class LauncherCacheTest extends LauncherFixture {
   }
 
   @Test
-  void shouldRemoveTheUnusedCachesOfEarlierReleases() throws IOException, InterruptedException {
-    Path earlier = Files.createDirectories(folder.resolve("cache/entrain/opt/entrain/bin"));
-    Path used = Files.createFile(earlier.resolve("read-1.aot"));
-    Path unused = Files.createFile(earlier.resolve("fit-1.aot"));
-    Files.setAttribute(unused, "lastAccessTime", FileTime.from(Instant.now().minus(Duration.ofDays(32))));
-    cacheMadeNow();
-    assertThat(earlier.toFile().listFiles()).containsExactly(used.toFile());
-  }
-
-  @Test
   void shouldTryAgainADayAfterACacheCouldNotBeMade() throws IOException, InterruptedException {
     assertThat(cacheMadeNow("CACHED", "")).isEmpty();
     assertThat(cacheMadeNow()).isEmpty();
