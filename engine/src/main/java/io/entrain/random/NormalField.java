@@ -9,7 +9,7 @@ import io.entrain.config.Precision;
  * on the neuron, the step, the trial and the task. Not thread-safe; create one per thread.
  */
 public final class NormalField {
-  /** Version of the numbers in double precision, and of all numbers of earlier releases. */
+  /** Version of the numbers in double precision. */
   public static final int FIRST_VERSION = 1;
 
   /** Numbers in single precision are drawn in batches of this size. */

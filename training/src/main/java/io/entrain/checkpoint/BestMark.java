@@ -24,12 +24,10 @@ record BestMark(CheckpointId id, long effectiveEpoch) {
     return String.format(Locale.ROOT, json, id.loop(), id.epoch(), effectiveEpoch);
   }
 
-  /** Reads a mark. Files of format 1 only contain the loop. */
   static BestMark parse(Path file, String json) {
     try {
       JsonFields fields = JsonFields.parse(file, json);
-      long epoch = fields.has("revision") ? fields.longInteger("revision") : 0;
-      return new BestMark(new CheckpointId(fields.integer("loop"), epoch), fields.has("rank") ? fields.longInteger("rank") : epoch);
+      return new BestMark(new CheckpointId(fields.integer("loop"), fields.longInteger("revision")), fields.longInteger("rank"));
     } catch (DamagedFileException | IllegalArgumentException e) {
       throw new DamagedFileException(file, "does not name a loop", "it is damaged", e);
     }

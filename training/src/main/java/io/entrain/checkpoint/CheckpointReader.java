@@ -5,12 +5,10 @@ import io.entrain.files.DataFileException;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
-import io.entrain.random.NormalField;
 import io.entrain.simulation.LearnedState;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Verifies one checkpoint, and copies the state of a range of neurons to a network. */
@@ -56,7 +54,7 @@ final class CheckpointReader {
    * Checks that the network is still trained with the same synapses, stimulus and targets.
    *
    * @param present current digest
-   * @throws DataFileException naming what has changed. Checkpoints of earlier releases have no digest and are always accepted
+   * @throws DataFileException naming what has changed. A checkpoint without a digest is always accepted
    */
   void requireExperiment(ExperimentDigest present) {
     List<String> changed = new ArrayList<>();
@@ -72,21 +70,6 @@ final class CheckpointReader {
           "the checkpoint of loop " + manifest.loop() + " was trained with other data",
           "since then " + String.join("; ", changed) + "; undo the change, or start training again without a checkpoint");
     }
-  }
-
-  /**
-   * Returns a notice for the user if the release that saved the checkpoint drew other noise.
-   *
-   * @param present current digest
-   */
-  Optional<String> noticeOfOtherNoise(ExperimentDigest present) {
-    int saved = manifest.experiment().map(ExperimentDigest::noiseVersion).orElse(NormalField.FIRST_VERSION);
-    return present.noiseVersion() == saved
-        ? Optional.empty()
-        : Optional.of(
-            "the checkpoint of loop %d was saved by a release with other random numbers for the noise (version %d, now %d); further loops"
-                .formatted(manifest.loop(), saved, present.noiseVersion())
-                + " are as good, but differ from those that the other release would compute");
   }
 
   /** If a cluster initialised the directory, these files do not exist, and plugins generate their content when it is needed. */

@@ -72,17 +72,10 @@ public final class CheckpointStore {
   /**
    * Checks that a checkpoint has the digest that was set by {@link #setExperiment}.
    *
-   * @param warnings receives a line if the checkpoint was trained with other random numbers for the noise
    * @throws DataFileException naming the data that has changed
    */
-  public void requireSameExperiment(CheckpointId id, Consumer<String> warnings) {
-    Manifest manifest = directory.manifest(id);
-    requireSameExperiment(manifest);
-    warnOfOtherNoise(manifest, warnings);
-  }
-
-  private void warnOfOtherNoise(Manifest manifest, Consumer<String> warnings) {
-    experiment.flatMap(reader(manifest)::noticeOfOtherNoise).ifPresent(warnings);
+  public void requireSameExperiment(CheckpointId id) {
+    requireSameExperiment(directory.manifest(id));
   }
 
   private void requireSameExperiment(Manifest manifest) {
@@ -269,7 +262,6 @@ public final class CheckpointStore {
         Checkpoint loaded = restore.apply(manifest);
         String instead = "; the checkpoint of loop " + loaded.loop() + " is used instead";
         damages.forEach(damage -> warnings.accept(damage.getMessage() + instead));
-        warnOfOtherNoise(manifest, warnings);
         return loaded;
       } catch (DamagedFileException e) {
         damages.add(e);

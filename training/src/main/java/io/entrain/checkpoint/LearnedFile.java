@@ -24,7 +24,7 @@ final class LearnedFile implements AutoCloseable {
     offsets = file.longs(table + "/offsets");
     values = file.dataset(table + "/values");
     storedRow = file.exists(table + CheckpointWriter.STORED_ROW) ? file.ints(table + CheckpointWriter.STORED_ROW) : null;
-    int first = file.hasAttribute("/", CheckpointWriter.FIRST_NEURON) ? (int) file.integer("/", CheckpointWriter.FIRST_NEURON) : 0;
+    int first = (int) file.integer("/", CheckpointWriter.FIRST_NEURON);
     neurons = new NeuronRange(first, first + offsets.length - 1);
   }
 
@@ -51,7 +51,6 @@ final class LearnedFile implements AutoCloseable {
     return file.path();
   }
 
-  /** The neurons in this file. Weight files of format 1 do not state them; they contain all neurons. */
   NeuronRange neurons() {
     return neurons;
   }

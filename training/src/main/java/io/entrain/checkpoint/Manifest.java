@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *     directory when the writer started
  * @param sequence increases with each checkpoint that is saved in the directory; so the newest one is known even after a restart from an
  *     earlier loop
- * @param experiment digest of synapses, stimulus and targets; empty in manifests of earlier releases
+ * @param experiment digest of synapses, stimulus and targets; empty if its writer did not know it
  */
 record Manifest(
     long epoch,

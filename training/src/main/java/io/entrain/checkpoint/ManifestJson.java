@@ -22,19 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * Converts manifests to JSON and back. The JSON includes a checksum of its content. Format 1, which supported only one writer, can still be
- * read.
- */
+/** Converts manifests to JSON and back. The JSON includes a checksum of its content. */
 final class ManifestJson {
   private static final int FORMAT_VERSION = 2;
-  private static final int FORMAT_1 = 1;
-  /** Digests of synapses, stimulus and targets. Earlier releases do not write them and ignore them, so they have a separate checksum. */
+  /** Digests of synapses, stimulus and targets. They are optional, and have a separate checksum. */
   private static final String EXPERIMENT = "experiment_digests";
   private static final String EXPERIMENT_CHECKSUM = "experiment_checksum";
   /** Missing for the first version. */
   private static final String NOISE_VERSION = "noise_version";
-  /** Correlations of several tasks, which earlier releases ignore, too. */
+  /** Correlations of several tasks, with a separate checksum, too. */
   private static final String TASKS = "task_correlations";
   private static final String TASKS_CHECKSUM = "task_checksum";
 
@@ -91,30 +87,24 @@ final class ManifestJson {
    */
   static Manifest parse(Path file, String json) {
     JsonFields fields;
-    boolean isFormat1;
     Manifest manifest;
     try {
       fields = JsonFields.parse(file, json);
-      isFormat1 = isFormat1(file, fields.integer("format_version"));
-      manifest = isFormat1 ? manifestOfFormat1(fields) : manifest(fields);
+      int version = fields.integer("format_version");
+      if (version != FORMAT_VERSION) {
+        throw new DataFileException(file, "has format version " + version, "this release only reads version " + FORMAT_VERSION);
+      }
+      manifest = manifest(fields);
     } catch (DamagedFileException | IllegalArgumentException e) {
       throw new DamagedFileException(file, "is not a manifest", "it is damaged or incomplete", e);
     }
-    requireChecksum(file, fields.text("checksum"), isFormat1 ? linesOfFormat1(manifest) : lines(manifest));
+    requireChecksum(file, fields.text("checksum"), lines(manifest));
     if (fields.has(TASKS)) {
       requireChecksum(file, fields.text(TASKS_CHECKSUM), List.of(manifest.checkpoint().correlations().toString()));
     }
     manifest.experiment()
         .ifPresent(experiment -> requireChecksum(file, fields.text(EXPERIMENT_CHECKSUM), digests(experiment).values()));
     return manifest;
-  }
-
-  private static boolean isFormat1(Path file, int version) {
-    if (version != FORMAT_VERSION && version != FORMAT_1) {
-      throw new DataFileException(
-          file, "has format version " + version, "this release only reads versions " + FORMAT_1 + " and " + FORMAT_VERSION);
-    }
-    return version == FORMAT_1;
   }
 
   private static Manifest manifest(JsonFields fields) {
@@ -129,23 +119,6 @@ final class ManifestJson {
         new Manifest.Files(
             fields.objects("weights").stream().map(ManifestJson::neuronFile).toList(),
             fields.objects("covariance").stream().map(ManifestJson::neuronFile).toList()));
-  }
-
-  /** In format 1, the first file contains the weights, the others P. */
-  private static Manifest manifestOfFormat1(JsonFields fields) {
-    LearnedFormat format = format(fields);
-    NeuronRange all = new NeuronRange(0, format.neurons());
-    List<NeuronFile> files = fields.objects("files").stream().map(file -> new NeuronFile(storedFile(file), all)).toList();
-    int weights = Math.min(1, files.size());
-    return new Manifest(
-        0,
-        0,
-        fields.longInteger("sequence"),
-        checkpoint(fields),
-        fields.text("parameters_digest"),
-        Optional.empty(),
-        format,
-        new Manifest.Files(files.subList(0, weights), files.subList(weights, files.size())));
   }
 
   private static Checkpoint checkpoint(JsonFields fields) {
@@ -201,20 +174,14 @@ final class ManifestJson {
   }
 
   private static List<String> lines(Manifest manifest) {
-    List<String> lines = new ArrayList<>();
-    lines.add(manifest.epoch() + " " + manifest.effectiveEpoch() + " " + manifest.weights().size());
-    lines.addAll(linesOfFormat1(manifest));
-    manifest.files().all().forEach(file -> lines.add(file.neurons().from() + " " + file.neurons().to()));
-    return lines;
-  }
-
-  private static List<String> linesOfFormat1(Manifest manifest) {
     Checkpoint checkpoint = manifest.checkpoint();
     LearnedFormat format = manifest.format();
     List<String> lines = new ArrayList<>();
+    lines.add(manifest.epoch() + " " + manifest.effectiveEpoch() + " " + manifest.weights().size());
     lines.add(manifest.sequence() + " " + checkpoint.loop() + " " + checkpoint.correlations().mean() + " " + checkpoint.weightsDigest());
     lines.add(manifest.parametersDigest() + " " + format.weights() + " " + format.covariance() + " " + format.neurons());
     manifest.files().all().map(NeuronFile::file).forEach(file -> lines.add(file.name() + " " + file.size() + " " + file.crc32c()));
+    manifest.files().all().forEach(file -> lines.add(file.neurons().from() + " " + file.neurons().to()));
     return lines;
   }
 

@@ -2,11 +2,7 @@ package io.entrain.checkpoint;
 
 import io.entrain.network.NeuronRange;
 
-/**
- * A data file and the neurons that it contains.
- *
- * @param neurons range of neurons; for format 1, which does not state it, the whole network
- */
+/** A data file and the neurons that it contains. */
 record NeuronFile(StoredFile file, NeuronRange neurons) {
   String name() {
     return file.name();

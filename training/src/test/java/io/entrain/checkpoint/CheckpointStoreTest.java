@@ -2,7 +2,6 @@ package io.entrain.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.entrain.config.Precision;
@@ -73,15 +72,11 @@ class CheckpointStoreTest {
   }
 
   @Test
-  void shouldSayThatTheNoiseOfACheckpointWasAnother() {
+  void shouldLoadACheckpointThatWasTrainedWithOtherNoise() {
     store.setExperiment(new ExperimentDigest(1, 2, 3, 4, 1));
     save(10);
-    load(new RestorePoint.Latest());
-    assertThat(warnings).isEmpty();
     store.setExperiment(new ExperimentDigest(1, 2, 3, 4, 2));
     assertThat(load(new RestorePoint.Latest()).isAfter(10)).isTrue();
-    assertThat(warnings).singleElement(STRING)
-        .startsWith("the checkpoint of loop 10 was saved by a release with other random numbers for the noise (version 1, now 2);");
   }
 
   @Test

@@ -132,6 +132,6 @@ class ManifestJsonTest {
     String newer = ManifestJson.render(manifest(0.5)).replace("\"format_version\" : 2", "\"format_version\" : 3");
     assertThatThrownBy(() -> ManifestJson.parse(FILE, newer))
         .isNotInstanceOf(DamagedFileException.class)
-        .hasMessage("ckpt20.json: has format version 3: this release only reads versions 1 and 2");
+        .hasMessage("ckpt20.json: has format version 3: this release only reads version 2");
   }
 }

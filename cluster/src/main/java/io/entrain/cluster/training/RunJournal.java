@@ -191,7 +191,7 @@ final class RunJournal implements AutoCloseable {
   private void beginTraining(JournalActor.ShardsReady ready) {
     run.requireOwn();
     store.setExperiment(ready.experiment());
-    candidates.first().ifPresent(checkpoint -> store.requireSameExperiment(checkpoint, listener::warn));
+    candidates.first().ifPresent(store::requireSameExperiment);
     if (!earlierDigestsRead) {
       digests.putAll(setup.earlierDigests().get());
       earlierDigestsRead = true;
