@@ -19,7 +19,6 @@
     <module>fit</module>
     <module>analysis</module>
     <module>api</module>
-    <module>api/relocation</module>
     <module>cluster</module>
     <module>gpu-worker</module>
     <module>cli</module>

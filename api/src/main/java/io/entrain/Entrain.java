@@ -9,7 +9,6 @@ import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.TaskTables;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
@@ -34,9 +33,6 @@ import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LocalExperiment;
-import io.entrain.training.LoopSummary;
-import io.entrain.training.NetworkTrainer;
-import io.entrain.training.TrainingListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -297,48 +293,6 @@ public final class Entrain {
     ProgressAdapter listener = new ProgressAdapter(progress);
     SweepJob.Request request = options.request(directory());
     return listener.train(() -> SweepJob.run(request, listener.context(threads))).networks().stream().map(SweepEntry::of).toList();
-  }
-
-  /**
-   * As {@link #init(InitOptions)}, with the options of the engine.
-   *
-   * @deprecated use {@link #init(InitOptions)}
-   */
-  @Deprecated
-  public InitReport init(io.entrain.initialisation.InitOptions options, ProgressListener listener) {
-    InitReport report = experiment().init(options, listener);
-    experiment.set(LocalExperiment.open(directory()));
-    return report;
-  }
-
-  /**
-   * As {@link #train(TrainOptions)}, with the options of the engine.
-   *
-   * @deprecated use {@link #train(TrainOptions)}
-   */
-  @Deprecated
-  public List<LoopSummary> train(io.entrain.training.TrainOptions options, TrainingListener listener) {
-    return experiment().train(options, threads == 0 ? NetworkTrainer.usefulThreads(config()) : threads, listener);
-  }
-
-  /**
-   * As {@link #test(TestOptions)}, with the options of the engine.
-   *
-   * @deprecated use {@link #test(TestOptions)}
-   */
-  @Deprecated
-  public TestResults test(io.entrain.training.TestOptions options, ProgressListener trials, TrainingListener listener) {
-    return experiment().test(options, trials, listener);
-  }
-
-  /**
-   * As {@link #test(TestOptions)}, with the options of the engine.
-   *
-   * @deprecated use {@link #test(TestOptions)}
-   */
-  @Deprecated
-  public TestResults test(io.entrain.training.TestOptions options, ProgressListener trials) {
-    return experiment().test(options, trials);
   }
 
   /**

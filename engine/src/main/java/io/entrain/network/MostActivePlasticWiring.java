@@ -40,16 +40,6 @@ public final class MostActivePlasticWiring implements PlasticWiring {
   private final double wpei;
   private final double wpii;
 
-  /**
-   * For plugins that change this wiring.
-   *
-   * @deprecated permits all synapses, whatever the user has chosen. Give the {@link PermittedSynapses} that the plugin gets.
-   */
-  @Deprecated
-  public MostActivePlasticWiring(ExperimentConfig experiment, PluginConfig args, InitialActivity activity) {
-    this(experiment, args, activity, PermittedSynapses.ALL);
-  }
-
   /** {@code permitted}: neurons that may receive fewer synapses than {@code Lexc} and {@code Linh} get all of them. */
   public MostActivePlasticWiring(ExperimentConfig experiment, PluginConfig args, InitialActivity activity, PermittedSynapses permitted) {
     this.permitted = permitted;

@@ -29,16 +29,6 @@ public final class SharedPlasticWiring implements PlasticWiring {
   private final MostActivePlasticWiring lists;
   private final int[] representative;
 
-  /**
-   * For plugins that change this wiring.
-   *
-   * @deprecated permits all synapses, whatever the user has chosen. Give the {@link PermittedSynapses} that the plugin gets.
-   */
-  @Deprecated
-  public SharedPlasticWiring(ExperimentConfig experiment, PluginConfig args, InitialActivity activity) {
-    this(experiment, args, activity, PermittedSynapses.ALL);
-  }
-
   public SharedPlasticWiring(ExperimentConfig experiment, PluginConfig args, InitialActivity activity, PermittedSynapses permitted) {
     lists = new MostActivePlasticWiring(experiment, args, activity, permitted);
     int group = args.integer("group");

@@ -43,36 +43,6 @@ public record InitReport(
     return notes.stream().filter(note -> !problems.containsValue(note)).toList();
   }
 
-  /**
-   * Whether a note says that training would fail.
-   *
-   * @deprecated use {@link #problems}
-   */
-  @Deprecated
-  public static boolean isWarning(String note) {
-    return note.startsWith(HARDLY_FIRE) || isAboutSynchrony(note);
-  }
-
-  /**
-   * Whether a note says that the neurons fire in synchrony.
-   *
-   * @deprecated use {@link #problems}
-   */
-  @Deprecated
-  public static boolean isAboutSynchrony(String note) {
-    return note.startsWith(SynchronyCheck.BEGINNING);
-  }
-
-  /**
-   * Notes for the user.
-   *
-   * @deprecated use {@link #notes}
-   */
-  @Deprecated
-  public List<String> remarks() {
-    return notes;
-  }
-
   /** Adds a note to {@code notes} if the neurons hardly fired. {@code synchrony}: the one of them that warns of synchrony. */
   static InitReport of(ExperimentConfig config, InitialActivity activity, int tasks, List<String> notes, Optional<String> synchrony) {
     Map<Problem, String> problems = new EnumMap<>(Problem.class);

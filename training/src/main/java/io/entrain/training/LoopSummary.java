@@ -94,18 +94,4 @@ public record LoopSummary(
     }
     return trials == 1 ? validation.singleTrials().mean() : validation.comparableShare();
   }
-
-  /**
-   * The explained variance in validation trials, or their correlation if there was only one; NaN if it was not measured.
-   *
-   * @deprecated use {@link #validatedScore(int)}, which leaves out values of another definition
-   */
-  @Deprecated
-  public double validatedScore() {
-    if (validation == null) {
-      return Double.NaN;
-    }
-    double explained = validation.explained().mean();
-    return Double.isNaN(explained) ? validatedScore(1) : explained;
-  }
 }

@@ -81,14 +81,6 @@ public record TrainOptions(
   /** Default time between two checkpoints. */
   public static final int CHECKPOINT_MINUTES = 5;
 
-  /**
-   * Default time between two checkpoints.
-   *
-   * @deprecated use {@link #ofLoops}, which sets it
-   */
-  @Deprecated
-  public static final Duration DEFAULT_CHECKPOINT_EVERY = Duration.ofMinutes(CHECKPOINT_MINUTES);
-
   /** Options without validation and patience. */
   public TrainOptions(
       int loops,
@@ -98,24 +90,6 @@ public record TrainOptions(
       Duration checkpointEvery,
       int checkpointLoops) {
     this(loops, correlationInterval, saveBest, restorePoint, checkpointEvery, checkpointLoops, null, null);
-  }
-
-  /**
-   * Options of earlier releases.
-   *
-   * @param threads ignored; {@code Entrain.withThreads} sets the number of threads
-   * @deprecated use {@link #ofLoops}, or a constructor without {@code threads}
-   */
-  @Deprecated
-  public TrainOptions(
-      int loops,
-      int correlationInterval,
-      boolean saveBest,
-      @Nullable RestorePoint restorePoint,
-      int threads,
-      Duration checkpointEvery,
-      int checkpointLoops) {
-    this(loops, correlationInterval, saveBest, restorePoint, checkpointEvery, checkpointLoops);
   }
 
   /**
