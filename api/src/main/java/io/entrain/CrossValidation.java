@@ -29,10 +29,6 @@ public final class CrossValidation {
    * @param agreement how well the fits agree on the effects on single units, which never makes an effect supported
    */
   public record Effects(List<FoldEffects> groups, List<Warning> warnings, List<Estimate> recoveries, Optional<UnitAgreement> agreement) {
-    /** Effects without recoveries and agreement. */
-    public Effects(List<FoldEffects> groups, List<Warning> warnings) {
-      this(groups, warnings, List.of(), Optional.empty());
-    }
   }
 
   CrossValidation(Path directory, CrossValidationJob.Result result, int threads, Progress progress) {

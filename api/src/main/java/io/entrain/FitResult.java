@@ -19,12 +19,6 @@ import java.util.Optional;
 public record FitResult(
     Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings,
     Optional<Ablation> ablation) {
-  /** A result without an ablation. */
-  public FitResult(
-      Entrain network, boolean complete, Optional<ComparisonResult> comparison, Optional<FitVerdict> verdict, List<Warning> warnings) {
-    this(network, complete, comparison, verdict, warnings, Optional.empty());
-  }
-
   static FitResult of(Entrain network, FitJob.Result result) {
     Optional<FitJob.Evaluation> evaluation = result.evaluation();
     return new FitResult(

@@ -17,17 +17,6 @@ import io.entrain.comparison.VarianceShare;
 public record Score(
     String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline,
     double differenceError) {
-  /** A score without the error of its difference to the baseline. */
-  public Score(
-      String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline) {
-    this(trials, neurons, explainable, explained, error, baseline, denoisedBaseline, Double.NaN);
-  }
-
-  /** A score whose denoised baseline is not known. */
-  public Score(String trials, String neurons, double explainable, double explained, double error, double baseline) {
-    this(trials, neurons, explainable, explained, error, baseline, Double.NaN);
-  }
-
   static Score of(VarianceShare share) {
     return new Score(
         share.trials(), share.neurons(), share.explainable().value(), share.explained().value(), share.explained().error(),

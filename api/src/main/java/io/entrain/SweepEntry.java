@@ -19,11 +19,6 @@ import java.util.Map;
  */
 public record SweepEntry(
     Path directory, Map<String, String> settings, String problem, double rateHz, double correlation, double explained, String release) {
-  /** An entry whose release is not known. */
-  public SweepEntry(Path directory, Map<String, String> settings, String problem, double rateHz, double correlation, double explained) {
-    this(directory, settings, problem, rateHz, correlation, explained, "");
-  }
-
   static SweepEntry of(NetworkResult result) {
     Map<String, String> settings = new LinkedHashMap<>();
     for (Setting setting : result.combination().settings()) {

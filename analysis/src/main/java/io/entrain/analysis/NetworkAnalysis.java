@@ -25,13 +25,6 @@ public record NetworkAnalysis(
     GroupCurrents currents,
     TuningWeights tuning,
     List<PrincipalComponents> components) {
-  /** An analysis without principal components. */
-  public NetworkAnalysis(
-      int loop, Neurons neurons, WeightSimilarity fromExcitatory, WeightSimilarity fromInhibitory, WeightQuantiles weights,
-      List<LeadingEigenvalues.Eigenvalue> eigenvalues, GroupCurrents currents, TuningWeights tuning) {
-    this(loop, neurons, fromExcitatory, fromInhibitory, weights, eigenvalues, currents, tuning, List.of());
-  }
-
   /**
    * Measures of each neuron, from 0. They are NaN where they are not known.
    *

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.entrain.learning.ChangePenalty;
 import io.entrain.learning.InitialCovariance;
 import io.entrain.learning.InputPenalties;
+import io.entrain.linalg.SparseMatrix;
 import org.junit.jupiter.api.Test;
 
 class FixedDirectionsTest {
@@ -45,7 +46,7 @@ class FixedDirectionsTest {
       matrix[neuron][neuron] = 1;
       matrix[neuron][neuron ^ 1] = 0.5;
     }
-    ChangePenalty changes = new ChangePenalty(matrix);
+    ChangePenalty changes = new ChangePenalty(SparseMatrix.dense(matrix));
     new InitialCovariance(PENALTIES, changes).fill(sources, WEIGHTS, triangle);
     assertThat(FixedDirections.of(triangle, sources, WEIGHTS, PENALTIES, changes)).isCloseTo(0, within(1e-9));
   }

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -93,7 +94,7 @@ class OriginalRunsTest {
     run(source, "data", OriginalImport.Options.DEFAULT);
 
     RecordedTables tables =
-        RecordedTableReader.read(new TargetSource(new TargetSource.Activity.Currents(), source.resolve("utarg.jld2")), 10, 40);
+        RecordedTableReader.read(new TargetSource(new TargetSource.Activity.Currents(), List.of(source.resolve("utarg.jld2")), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()), 10, 40);
     try (Hdf5File imported = Hdf5File.open(folder.resolve("data/utarg.h5"))) {
       assertThat(tables.tables()[0]).containsExactly(imported.doubles("utarg"), within(1e-6));
     }

@@ -27,7 +27,7 @@ class OverviewSectionTest {
     TestResults results =
         new TestResults(
             new int[] {0}, new TestResults.Timing(ROWS, 1, 0, 1), SynapticCurrent.TOTAL, true, List.of(), List.of(), List.of(), 1, "",
-            AttributeTable.ofRows(0), NetworkOverview.NONE);
+            AttributeTable.ofRows(0), NetworkOverview.NONE, "");
     return OverviewSection.population(results, new PopulationRates(new int[] {4, 5, 6}, rates, rates), most);
   }
 

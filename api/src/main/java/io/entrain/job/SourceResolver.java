@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
@@ -51,7 +52,8 @@ public final class SourceResolver {
         new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons()), sources.embed()),
         new WiringOptions(
             Optional.ofNullable(sources.wiring()).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring()).map(EdgeFile::read),
-            Optional.ofNullable(sources.excitatory()), Optional.ofNullable(sources.connect())));
+            Optional.ofNullable(sources.excitatory()), Optional.ofNullable(sources.connect())),
+        GivenSettings.NONE);
   }
 
   private void requireEmbeddable() {

@@ -71,14 +71,14 @@ final class SyntheticResults {
             .toList();
     return new TestResults(
         neurons, timing, SynapticCurrent.TOTAL, recorded, results, correlations, balances, 100, "0123456789abcdef",
-        AttributeTable.ofRows(0), NetworkOverview.NONE);
+        AttributeTable.ofRows(0), NetworkOverview.NONE, "");
   }
 
   /** The same results with other knowledge of the neurons and the network. */
   static TestResults with(TestResults results, AttributeTable neurons, NetworkOverview overview) {
     return new TestResults(
         results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), results.correlations(),
-        results.balances(), results.checkpointLoop(), results.parametersDigest(), neurons, overview);
+        results.balances(), results.checkpointLoop(), results.parametersDigest(), neurons, overview, "");
   }
 
   /** Numbers for at least two neurons. */

@@ -18,19 +18,4 @@ public record LearningConfig(
     BoundsConfig bounds,
     boolean noiseInError,
     FeedForwardFiring feedForwardFiring) {
-  /** The same with Poisson spikes of feed-forward neurons. */
-  public LearningConfig(
-      double penlambda, double penlamFF, double penmu, boolean benchmark, SynapticCurrent correlatedCurrent, TaskOrder taskOrder,
-      LearningRule rule, FeedForwardTraces feedForwardTraces, GuidanceConfig guidance, BoundsConfig bounds, boolean noiseInError) {
-    this(
-        penlambda, penlamFF, penmu, benchmark, correlatedCurrent, taskOrder, rule, feedForwardTraces, guidance, bounds, noiseInError,
-        FeedForwardFiring.POISSON);
-  }
-
-  /** The same with current noise in the error of learning. */
-  public LearningConfig(
-      double penlambda, double penlamFF, double penmu, boolean benchmark, SynapticCurrent correlatedCurrent, TaskOrder taskOrder,
-      LearningRule rule, FeedForwardTraces feedForwardTraces, GuidanceConfig guidance, BoundsConfig bounds) {
-    this(penlambda, penlamFF, penmu, benchmark, correlatedCurrent, taskOrder, rule, feedForwardTraces, guidance, bounds, true);
-  }
 }

@@ -15,19 +15,6 @@ public record TimeConfig(
     double synapticDelayMs,
     double leadInMs,
     double feedForwardEveryMs) {
-  /** A trial in which feed-forward neurons fire after the stimulus only, with a rate for each step. */
-  public TimeConfig(
-      double dtMs,
-      double stimOnMs,
-      double stimOffMs,
-      double trainDurationMs,
-      double learnEveryMs,
-      double widMs,
-      double u0SkipMs,
-      double synapticDelayMs) {
-    this(dtMs, stimOnMs, stimOffMs, trainDurationMs, learnEveryMs, widMs, u0SkipMs, synapticDelayMs, 0, 0);
-  }
-
   /** Duration of a trial, ms. */
   public double trainTimeMs() {
     return stimOffMs + trainDurationMs;

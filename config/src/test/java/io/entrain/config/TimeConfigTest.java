@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimeConfigTest {
   /** A trial of 70 ms in steps of 0.1 ms, with a stimulus from 5 ms to 10 ms. */
   private static TimeConfig learningEvery(double learnEveryMs) {
-    return new TimeConfig(0.1, 5, 10, 60, learnEveryMs, 8, 6, 0.7);
+    return new TimeConfig(0.1, 5, 10, 60, learnEveryMs, 8, 6, 0.7, 0, 0);
   }
 
   /** The steps of a trial in which the weights are updated. */
@@ -55,7 +55,7 @@ class TimeConfigTest {
   @ParameterizedTest
   @CsvSource({"0.1, 10", "0.25, 4", "1, 1", "5, 1"})
   void shouldSampleCurrentsOncePerMsOrOncePerStep(double dtMs, int steps) {
-    assertThat(new TimeConfig(dtMs, 5, 10, 60, 5, 10, 5, 5).samplePeriod()).isEqualTo(steps);
+    assertThat(new TimeConfig(dtMs, 5, 10, 60, 5, 10, 5, 5, 0, 0).samplePeriod()).isEqualTo(steps);
   }
 
   @Test

@@ -16,11 +16,6 @@ public record ChangePenalty(SparseMatrix elements, double feedForwardFactor) {
     this(elements, 1);
   }
 
-  /** {@code matrix}: all elements of A; not copied. */
-  public ChangePenalty(double[][] matrix) {
-    this(SparseMatrix.dense(matrix));
-  }
-
   /** The element of A for two presynaptic neurons. */
   public double between(int one, int other) {
     return one <= other || elements.isDense(one) ? elements.get(one, other) : elements.get(other, one);

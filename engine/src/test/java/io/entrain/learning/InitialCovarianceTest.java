@@ -17,7 +17,7 @@ class InitialCovarianceTest {
         matrix[one][other] = one == other ? 2 : Math.abs(one - other) == 1 ? 0.9 : 0;
       }
     }
-    return new ChangePenalty(matrix);
+    return new ChangePenalty(SparseMatrix.dense(matrix));
   }
 
   @Test
@@ -43,7 +43,7 @@ class InitialCovarianceTest {
     double[] with = new double[15];
     InputPenalties penalties = new InputPenalties(1, 4, 0.5, 0.1);
     new InitialCovariance(penalties).fill(sources, weights, without);
-    new InitialCovariance(penalties, new ChangePenalty(new double[4][4])).fill(sources, weights, with);
+    new InitialCovariance(penalties, new ChangePenalty(SparseMatrix.dense(new double[4][4]))).fill(sources, weights, with);
     assertThat(with).containsExactly(without, within(1e-14));
   }
 

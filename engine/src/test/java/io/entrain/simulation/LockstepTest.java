@@ -19,7 +19,7 @@ class LockstepTest {
 
   /** A trial of 8 steps of 1 ms. Weights are updated in every third step after {@code stimOff}. */
   private static TimeConfig time(int stimOff, int delay) {
-    return new TimeConfig(1, stimOff, stimOff, 8 - stimOff, 3, 1, 0, delay);
+    return new TimeConfig(1, stimOff, stimOff, 8 - stimOff, 3, 1, 0, delay, 0, 0);
   }
 
   /** Runs a partition beside another one. Returns its calls, without the spikes of the other. */

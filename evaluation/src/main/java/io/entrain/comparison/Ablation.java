@@ -39,12 +39,6 @@ public record Ablation(
     shifts = List.copyOf(Objects.requireNonNullElse(shifts, List.of()));
   }
 
-  /** An ablation without shifted events. */
-  public Ablation(
-      boolean ofMeanRates, int hiddenNeurons, double intact, double withoutRecurrence, @Nullable Double withoutRecordedOutputs) {
-    this(ofMeanRates, hiddenNeurons, intact, withoutRecurrence, withoutRecordedOutputs, List.of());
-  }
-
   /** Reads the ablation in the summary of a fit; empty if the file is missing or damaged, or has none. */
   public static Optional<Ablation> read(Path summary) {
     try {

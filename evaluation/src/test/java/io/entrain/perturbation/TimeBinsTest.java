@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeBinsTest {
   /** A stimulus until 1000 ms and a training period of 2000 ms. */
-  private static final TimeConfig TIME = new TimeConfig(0.1, 800, 1000, 2000, 10, 50, 100, 0.1);
+  private static final TimeConfig TIME = new TimeConfig(0.1, 800, 1000, 2000, 10, 50, 100, 0.1, 0, 0);
 
   private static double[] edges(TimeBins bins, Period period) {
     return IntStream.rangeClosed(bins.begin(period), bins.end(period)).mapToDouble(bins::edgeMs).toArray();

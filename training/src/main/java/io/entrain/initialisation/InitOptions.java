@@ -43,38 +43,9 @@ public record InitOptions(
     this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE);
   }
 
-  /** Options for an initialisation with the parameters in {@code entrain.conf}. */
-  public InitOptions(
-      int tasks,
-      @Nullable TargetSource targets,
-      @Nullable FeedForwardSource feedForwardRates,
-      int threads,
-      long largestStimulus,
-      NeuronChoice neurons,
-      WiringOptions wiring) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, GivenSettings.NONE);
-  }
-
-  /** Options for an initialisation with the wiring of the parameters. */
-  public InitOptions(
-      int tasks,
-      @Nullable TargetSource targets,
-      @Nullable FeedForwardSource feedForwardRates,
-      int threads,
-      long largestStimulus,
-      NeuronChoice neurons) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, WiringOptions.NONE);
-  }
-
-  /** Options for an initialisation that trains all neurons. */
-  public InitOptions(
-      int tasks, @Nullable TargetSource targets, @Nullable FeedForwardSource feedForwardRates, int threads, long largestStimulus) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, NeuronChoice.ALL);
-  }
-
   /** Options for an initialisation in which a plugin generates the rates of the feed-forward neurons. */
   public InitOptions(int tasks, @Nullable TargetSource targets, int threads) {
-    this(tasks, targets, null, threads, ExperimentGenerator.LARGEST_STIMULUS);
+    this(tasks, targets, null, threads, ExperimentGenerator.LARGEST_STIMULUS, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
   }
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */

@@ -33,11 +33,6 @@ public record InitReport(
 
   private static final String HARDLY_FIRE = "the neurons hardly fire";
 
-  /** A report without problems. */
-  public InitReport(double excitatoryRateHz, double inhibitoryRateHz, int tasks, List<String> notes) {
-    this(excitatoryRateHz, inhibitoryRateHz, tasks, notes, Map.of());
-  }
-
   /** The notes that are no problems. */
   public List<String> details() {
     return notes.stream().filter(note -> !problems.containsValue(note)).toList();

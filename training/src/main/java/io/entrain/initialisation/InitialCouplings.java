@@ -2,15 +2,12 @@ package io.entrain.initialisation;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.learning.ChangePenalty;
-import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +22,6 @@ public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, Bit
   /** {@code weights}: all of them, {@code [postsynaptic][presynaptic neuron]}; not copied. */
   public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
     this(SparseMatrix.dense(weights), penalty, excitatory, inputs);
-  }
-
-  /** Every neuron has all neurons as plastic inputs, itself included. */
-  public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory) {
-    this(
-        weights, penalty, excitatory,
-        Collections.nCopies(weights.length, BitSets.of(IntStream.range(0, weights.length))));
   }
 
   /** Those with which a network has begun, which {@link io.entrain.experiment.ExperimentFiles#keepsRecurrentWeights} must confirm. */

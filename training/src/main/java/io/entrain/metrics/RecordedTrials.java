@@ -41,11 +41,6 @@ public record RecordedTrials(
     conditions = List.copyOf(conditions);
   }
 
-  /** Trials whose ends are not known. */
-  public RecordedTrials(List<String> conditions, String event, double startMs, SmoothingKernel smoothing, Map<String, double[]> events) {
-    this(conditions, event, startMs, smoothing, events, new double[0]);
-  }
-
   /**
    * A recorded rate without what lies beyond the end of the trials, where the next one may have begun.
    *

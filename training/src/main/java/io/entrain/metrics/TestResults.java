@@ -52,39 +52,6 @@ public record TestResults(
     balances = List.copyOf(balances);
   }
 
-  /** Results whose weights are known only by their loop. */
-  public TestResults(
-      int[] neurons,
-      Timing timing,
-      SynapticCurrent measured,
-      boolean recordedRates,
-      List<Task> tasks,
-      List<TestCorrelations> correlations,
-      List<InputBalance> balances,
-      int checkpointLoop,
-      String parametersDigest,
-      AttributeTable attributes,
-      NetworkOverview overview) {
-    this(
-        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, attributes, overview,
-        "");
-  }
-
-  /** Results without attributes of the neurons, excitation and inhibition, or an overview. */
-  public TestResults(
-      int[] neurons,
-      Timing timing,
-      SynapticCurrent measured,
-      boolean recordedRates,
-      List<Task> tasks,
-      List<TestCorrelations> correlations,
-      int checkpointLoop,
-      String parametersDigest) {
-    this(
-        neurons, timing, measured, recordedRates, tasks, correlations, List.of(), checkpointLoop, parametersDigest,
-        AttributeTable.ofRows(0), NetworkOverview.NONE);
-  }
-
   /** The same results with other attributes of the neurons. */
   public TestResults with(AttributeTable other) {
     return new TestResults(

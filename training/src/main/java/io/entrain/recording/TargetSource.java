@@ -29,11 +29,6 @@ public record TargetSource(
     tasks = List.copyOf(tasks);
   }
 
-  /** Files that contain one table each, or one with all tasks, with a column for every neuron and exactly the rows needed. */
-  public TargetSource(Activity activity, Path... files) {
-    this(activity, List.of(files), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-  }
-
   /** All tasks of the files. */
   public TargetSource(
       Activity activity, List<Path> files, Optional<String> dataset, Optional<TimeAxis> timeAxis, Optional<Rows> rows,

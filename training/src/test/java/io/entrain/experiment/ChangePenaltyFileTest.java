@@ -34,7 +34,7 @@ class ChangePenaltyFileTest {
 
   @Test
   void shouldStoreADensePenaltyAsAMatrix() {
-    try (Hdf5File file = written(new ChangePenalty(MATRIX))) {
+    try (Hdf5File file = written(new ChangePenalty(SparseMatrix.dense(MATRIX)))) {
       assertThat(file.shape("wpPenalty")).containsExactly(3, 3);
       assertThat(ChangePenaltyFile.read(file, 3).matrix()).isDeepEqualTo(MATRIX);
     }

@@ -10,6 +10,7 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.learning.DivergenceException;
 import io.entrain.network.NeuronRange;
 import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSources;
 import io.entrain.training.NetworkTrainer;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.SmallExperiment;
@@ -51,7 +52,7 @@ class ExperimentFilesIT {
     String durations = "train_duration = 40 ms, stim_on = 2 ms, stim_off = 10 ms, u0_skip_time = 10 ms";
     experiment = new SmallExperiment(temporary.resolve("e"), durations);
     directory = ExperimentDirectory.local(experiment.file(""), ConfigLoader.loadOrDrawSeed(experiment.file("")));
-    experiment.init(new TargetSource(new TargetSource.Activity.Rates(new TargetSource.Sigma.Given(0.3), true), rates));
+    experiment.init(TargetSources.of(new TargetSource.Activity.Rates(new TargetSource.Sigma.Given(0.3), true), rates));
   }
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.recording.TargetSource;
 import io.entrain.recording.TargetSource.Activity;
+import io.entrain.recording.TargetSources;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,7 @@ class ExperimentInitializerTest {
     Arrays.fill(values, value);
     Path file = directory.resolve(name);
     new Hdf5Writer(FileHeader.current("")).doubles("x", values, 20, 100).write(file);
-    return new TargetSource(activity, file);
+    return TargetSources.of(activity, file);
   }
 
   /** Names and hashes of all files except the lock. */

@@ -9,6 +9,7 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.input.Stimulus;
 import io.entrain.input.TargetCurrents;
 import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSources;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class GeneratedInputsTest {
     Path file = directory.resolve("huge.h5");
     new Hdf5Writer(FileHeader.current("")).doubles("u", currents, 20, 100).write(file);
     SmallExperiment experiment = new SmallExperiment(directory, "");
-    TargetSource source = new TargetSource(new TargetSource.Activity.Currents(), file);
+    TargetSource source = TargetSources.of(new TargetSource.Activity.Currents(), file);
     assertThatThrownBy(() -> experiment.init(source)).hasMessageStartingWith(file + ": the target of neuron 71 in task 1 is Infinity");
   }
 

@@ -3,6 +3,8 @@ package io.entrain.initialisation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.experiment.NeuronChoice;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
@@ -41,7 +43,7 @@ class RecordedInputsTest {
   private static void init(SmallExperiment experiment, int tasks, TargetSource targets, Path... files) {
     List<TableFile> rates = Arrays.stream(files).map(file -> new TableFile(file, Optional.of("/rates"))).toList();
     FeedForwardSource source = new FeedForwardSource(rates, Optional.empty(), Optional.empty());
-    LocalExperiment.open(experiment.file("")).init(new InitOptions(tasks, targets, source, 1, 0), ProgressListener.NONE);
+    LocalExperiment.open(experiment.file("")).init(new InitOptions(tasks, targets, source, 1, 0, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE), ProgressListener.NONE);
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.recording.TargetSource;
 import io.entrain.recording.TargetSource.Activity;
 import io.entrain.recording.TargetSource.Sigma;
+import io.entrain.recording.TargetSources;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.SmallExperiment;
@@ -45,7 +46,7 @@ class RecordedTargetsTest {
   @Test
   void shouldTrainTowardsCurrentsOfTwoTasks() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "");
-    experiment.init(new TargetSource(new Activity.Currents(), table("a.h5", ROWS, 100, 0.5), table("b.h5", ROWS, 100, 0.7)));
+    experiment.init(TargetSources.of(new Activity.Currents(), table("a.h5", ROWS, 100, 0.5), table("b.h5", ROWS, 100, 0.7)));
     List<LoopSummary> loops = experiment.train(2, null, 1);
     assertThat(loops).extracting(LoopSummary::task).containsExactly(1, 0);
     try (Hdf5File file = Hdf5File.open(experiment.file("utarg.h5"))) {
@@ -83,7 +84,7 @@ class RecordedTargetsTest {
   @Test
   void shouldConvertRatesToCurrentsAndSaveTheRates() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "");
-    TargetSource rates = new TargetSource(RATES, table("r.h5", ROWS, 100, 4));
+    TargetSource rates = TargetSources.of(RATES, table("r.h5", ROWS, 100, 4));
     InitReport report = LocalExperiment.open(directory.resolve("e")).init(new InitOptions(0, rates, 1), ProgressListener.NONE);
     assertThat(report.notes()).anyMatch(remark -> remark.contains("X_bal is subtracted"));
     try (Hdf5File file = Hdf5File.open(experiment.file("rates.h5"))) {
@@ -99,7 +100,7 @@ class RecordedTargetsTest {
   @Test
   void shouldRefuseRatesThatCannotBeReached() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "refrac = 5 ms");
-    assertThatThrownBy(() -> experiment.init(new TargetSource(RATES, table("low.h5", ROWS, 100, 4), table("high.h5", ROWS, 100, 195.5))))
+    assertThatThrownBy(() -> experiment.init(TargetSources.of(RATES, table("low.h5", ROWS, 100, 4), table("high.h5", ROWS, 100, 195.5))))
         .isInstanceOf(DataFileException.class)
         .hasMessageEndingWith(
             "high.h5: the rate of neuron 1 in task 2 (row 3, column 0, counted from 0) is 196.28 Hz: must be below"
@@ -111,7 +112,7 @@ class RecordedTargetsTest {
   void shouldConvertRatesToCurrentsForNeuronsWithoutNoise() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "refrac = 0 ms, X_bale = 0, X_bali = 0");
     Path rates = table("r.h5", ROWS, 100, 100);
-    experiment.init(new TargetSource(new Activity.Rates(new Sigma.Given(0), true), rates));
+    experiment.init(TargetSources.of(new Activity.Rates(new Sigma.Given(0), true), rates));
     try (Hdf5File file = Hdf5File.open(experiment.file("utarg.h5"))) {
       assertThat(file.floats("utarg")[0]).isCloseTo((float) (1 + 1 / Math.expm1(1)), within(1e-6f));
     }
@@ -125,7 +126,7 @@ class RecordedTargetsTest {
     Path file = directory.resolve("sigma.h5");
     new Hdf5Writer(FileHeader.current("")).doubles("s", sigma).write(file);
     Activity activity = new Activity.Rates(new Sigma.PerColumn(new DatasetReference(file, "/s")), true);
-    TargetSource rates = new TargetSource(activity, table("r.h5", ROWS, 100, 4));
+    TargetSource rates = TargetSources.of(activity, table("r.h5", ROWS, 100, 4));
     assertThatThrownBy(() -> experiment.init(rates))
         .hasMessage(file + ": dataset /s contains -0.5 at index 7 (counted from 0): sigma must not be negative");
   }
@@ -134,15 +135,15 @@ class RecordedTargetsTest {
   void shouldRefuseInvalidFilesBeforeWritingAnything() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "");
     Path tooMany = table("long.h5", ROWS + 1, 100, 0);
-    assertThatThrownBy(() -> experiment.init(new TargetSource(new Activity.Currents(), tooMany))).hasMessageContaining("--rows 0:19");
+    assertThatThrownBy(() -> experiment.init(TargetSources.of(new Activity.Currents(), tooMany))).hasMessageContaining("--rows 0:19");
     Path text = directory.resolve("text.h5");
     Files.writeString(text, "no data");
-    assertThatThrownBy(() -> experiment.init(new TargetSource(new Activity.Currents(), text))).hasMessageContaining("text.h5");
+    assertThatThrownBy(() -> experiment.init(TargetSources.of(new Activity.Currents(), text))).hasMessageContaining("text.h5");
     double[] values = new double[ROWS * 100];
     values[205] = Double.NaN;
     Path nan = directory.resolve("nan.h5");
     new Hdf5Writer(FileHeader.current("")).doubles("x", values, ROWS, 100).write(nan);
-    assertThatThrownBy(() -> experiment.init(new TargetSource(new Activity.Currents(), nan))).hasMessageContaining("NaN");
+    assertThatThrownBy(() -> experiment.init(TargetSources.of(new Activity.Currents(), nan))).hasMessageContaining("NaN");
     assertThat(experiment.file("w0Index.h5")).doesNotExist();
   }
 }

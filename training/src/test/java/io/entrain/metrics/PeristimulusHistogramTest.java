@@ -64,6 +64,6 @@ final class PeristimulusHistogramTest {
         0,
         "",
         AttributeTable.ofRows(0),
-        NetworkOverview.NONE);
+        NetworkOverview.NONE, "");
   }
 }

@@ -21,7 +21,7 @@ class PopulationMapsTest {
     TestResults results =
         new TestResults(
             new int[] {0}, new TestResults.Timing(300, 0.1, 0, 10), SynapticCurrent.TOTAL, true, List.of(), List.of(), List.of(), 1, "",
-            AttributeTable.ofRows(0), overview);
+            AttributeTable.ofRows(0), overview, "");
     return PopulationMaps.of(results, new PopulationRates(new int[] {10, 20, 30}, new float[][][] {model}, new float[][][] {target}));
   }
 

@@ -93,7 +93,7 @@ final class TestResultsFileTest {
     TestResults older =
         new TestResults(
             results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), List.of(), List.of(), 70,
-            "00ff", AttributeTable.ofRows(0), NetworkOverview.NONE);
+            "00ff", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
     TestResultsFile.write(file, older);
     assertThat(TestResultsFile.read(file).correlations()).isEmpty();
   }
@@ -172,7 +172,7 @@ final class TestResultsFileTest {
                 Optional.empty()));
     return new TestResults(
         new int[] {3, 1, 4, 15, 9}, timing, SynapticCurrent.PLASTIC, true, tasks, correlations, List.of(), 70, "00ff",
-        AttributeTable.ofRows(0), NetworkOverview.NONE);
+        AttributeTable.ofRows(0), NetworkOverview.NONE, "");
   }
 
   private static float[][] table(int rows, AtomicInteger next) {

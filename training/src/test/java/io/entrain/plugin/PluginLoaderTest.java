@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PluginLoaderTest {
-  private static final TimeConfig TIME = new TimeConfig(0.1, 800, 1000, 1000, 10, 50, 1000, 0.1);
+  private static final TimeConfig TIME = new TimeConfig(0.1, 800, 1000, 1000, 10, 50, 1000, 0.1, 0, 0);
 
   private static final String DRAW = "  @Override public void draw(int task, int neuron, double[] rows) {}";
 

@@ -24,7 +24,7 @@ class PublishedCurrentsTest {
   private static RecordedTables read(String name) {
     Path folder = Path.of(System.getProperty("entrain.alm"));
     TargetSource source =
-        new TargetSource(new Activity.Currents(), folder.resolve(name + "_lickleft.jld"), folder.resolve(name + "_lickright.jld"));
+        TargetSources.of(new Activity.Currents(), folder.resolve(name + "_lickleft.jld"), folder.resolve(name + "_lickright.jld"));
     return RecordedTableReader.read(source, ROWS, NEURONS);
   }
 

@@ -32,7 +32,7 @@ class RecordedTableReaderTest {
   /** Reads firing rates. Everything that a test does not set has its default. */
   private record Reading(TargetSource source) {
     static Reading of(Path... files) {
-      return new Reading(new TargetSource(new Activity.Rates(new Sigma.Measured(), true), files));
+      return new Reading(TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), files));
     }
 
     Reading currents() {

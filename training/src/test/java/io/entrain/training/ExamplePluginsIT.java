@@ -18,6 +18,7 @@ import io.entrain.initialisation.InitOptions;
 import io.entrain.metrics.TestResults;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSources;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -106,7 +107,7 @@ class ExamplePluginsIT {
   @Test
   void shouldRefuseRecordedRatesForACellModelWithoutAFormula() {
     ExperimentConfig config = ConfigLoader.parse("seed = 1, cell_model = ExponentialCells.java", EXAMPLES).experiment();
-    TargetSource rates = new TargetSource(new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true), Path.of("rates.h5"));
+    TargetSource rates = TargetSources.of(new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true), Path.of("rates.h5"));
     assertThatThrownBy(() -> TargetPlan.read(config, rates))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("ExponentialCells.java: recorded rates cannot be converted to currents");

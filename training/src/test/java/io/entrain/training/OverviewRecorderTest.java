@@ -14,6 +14,7 @@ import io.entrain.metrics.TestResultsFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -88,7 +89,7 @@ class OverviewRecorderTest {
         List.of(), Optional.empty(), List.of(), "{\"settings\": {\"align\": \"tone_time\", \"smooth\": \"none\"}}")
         .write(recording, List.of(rates(10)));
     TargetSource.Activity activity = new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true);
-    new SmallExperiment(directory, "").init(new TargetSource(activity, recording));
+    new SmallExperiment(directory, "").init(TargetSources.of(activity, recording));
     TestResults results = test(1);
     assertThat(results.tasks().getFirst().targetRateHz(0)).containsOnly(5);
     assertThat(results.overview().recorded().orElseThrow().conditions()).containsExactly("side = left");

@@ -14,6 +14,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TargetSource;
+import io.entrain.recording.TargetSources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class StimulatedTasksIT {
         IntStream.range(0, 6).mapToObj(task -> rates(task == 5 ? hz : 5 + 2 * task)).toList(), List.of(), Optional.empty(), stimulations,
         "{\"settings\": {\"align\": \"start_time\"}}").write(recording);
     TargetSource.Activity activity = new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true);
-    return new SmallExperiment(directory.resolve(name), EVENTS).init(new TargetSource(activity, recording));
+    return new SmallExperiment(directory.resolve(name), EVENTS).init(TargetSources.of(activity, recording));
   }
 
   private static Stimulation stimulation(int task, int undisturbed, String name, boolean learned) {

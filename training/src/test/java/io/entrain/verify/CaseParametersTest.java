@@ -8,6 +8,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.CovarianceFormat;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.FeedForwardTraces;
 import io.entrain.config.GuidanceConfig;
 import io.entrain.config.LearningConfig;
@@ -38,7 +39,7 @@ class CaseParametersTest {
   void shouldReadEveryParameter() {
     CaseParameters parameters = CaseParameters.parse(JSON);
     ExperimentConfig config = parameters.config();
-    assertThat(config.time()).isEqualTo(new TimeConfig(0.1, 30, 40, 200, 10, 50, 50, 0.1));
+    assertThat(config.time()).isEqualTo(new TimeConfig(0.1, 30, 40, 200, 10, 50, 50, 0.1, 0, 0));
     assertThat(config.population()).isEqualTo(new PopulationConfig(64, 32));
     assertThat(config.dynamics().cell()).isEqualTo(new LifConfig(0.1, -0.1, 1, 0.9, 10, 8));
     assertThat(config.dynamics().synapses().tauBaliMs()).isEqualTo(4);
@@ -48,7 +49,7 @@ class CaseParametersTest {
         .isEqualTo(
             new LearningConfig(
                 0.8, 1, 0.01, false, SynapticCurrent.PLASTIC, TaskOrder.BuiltIn.IN_TURN, LearningRule.ORIGINAL,
-                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16)));
+                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16), true, FeedForwardFiring.POISSON));
     assertThat(config.numerics().covariance()).isEqualTo(new CovarianceConfig.Stored(CovarianceFormat.FLOAT64, 1));
     assertThat(parameters.tasks()).isEqualTo(2);
     assertThat(parameters.loops()).isEqualTo(3);

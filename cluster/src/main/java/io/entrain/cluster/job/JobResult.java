@@ -78,11 +78,6 @@ public sealed interface JobResult {
   record Score(
       int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined,
       @Nullable Double denoisedBaseline) {
-    /** A score whose denoised baseline is not known. */
-    public Score(
-        int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined) {
-      this(fold, checkpointLoop, explained, error, baseline, determined, null);
-    }
   }
 
   /** Of {@code fit}. */

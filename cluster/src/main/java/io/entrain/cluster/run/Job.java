@@ -280,13 +280,6 @@ public sealed interface Job {
       }
     }
 
-    /** A job that keeps no spikes. */
-    public Perturb(
-        Map<String, String> change, @Nullable String perturbations, @Nullable String from, @Nullable String to, @Nullable Integer trials,
-        int controls, @Nullable String restore, @Nullable String recording, boolean noPlot, @Nullable String format) {
-      this(change, perturbations, from, to, trials, controls, restore, recording, noPlot, format, null);
-    }
-
     @Override
     public String command() {
       return "perturb";

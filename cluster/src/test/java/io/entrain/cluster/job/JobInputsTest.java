@@ -47,7 +47,7 @@ class JobInputsTest {
   }
 
   private static Job perturbations(String file) {
-    return new Job.Perturb(Map.of(), file, null, null, null, 0, null, null, false, null);
+    return new Job.Perturb(Map.of(), file, null, null, null, 0, null, null, false, null, null);
   }
 
   @Test

@@ -193,7 +193,7 @@ class LostMessagesIT {
     LossySerializer.loseAgain(JobProtocol.Ready.class, JobProtocol.RunTask.class, JobProtocol.TaskEnded.class, JobProtocol.Done.class);
     System.setProperty(SupervisorClient.SHARDED_TRIALS, "true");
     assertThat(complete("net", submitted)).as("divided by neurons").isEqualTo(JobResult.Tested.of(test));
-    complete("net", new Job.Perturb(Map.of(), "net/changes.csv", null, null, 3, 0, null, null, true, null));
+    complete("net", new Job.Perturb(Map.of(), "net/changes.csv", null, null, 3, 0, null, null, true, null, null));
     System.clearProperty(SupervisorClient.SHARDED_TRIALS);
     // A process of an earlier attempt that hangs would hold this lock.
     try (RunLock _ = RunLock.shared(Files.createDirectory(remote.resolve("sweep")), _ -> {})) {

@@ -11,6 +11,7 @@ import io.entrain.config.CovarianceFormat;
 import io.entrain.config.DataDirectory;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.FeedForwardTraces;
 import io.entrain.config.GuidanceConfig;
 import io.entrain.config.LearningConfig;
@@ -18,6 +19,7 @@ import io.entrain.config.LearningRule;
 import io.entrain.config.LifConfig;
 import io.entrain.config.NeuronValues;
 import io.entrain.config.NoiseConfig;
+import io.entrain.config.NoiseGenerator;
 import io.entrain.config.NoiseModel;
 import io.entrain.config.NumericsConfig;
 import io.entrain.config.Parameter;
@@ -128,17 +130,17 @@ class ConfigLoaderTest {
             penlambda = 0.04, penlamFF = 2, penmu = 0, benchmark = true, correlation_var = uplastic
             FloatPrecision = float64, PPrecision = float64, u0_ncells = 50, example_neurons = 9
             """);
-    assertThat(config.time()).isEqualTo(new TimeConfig(0.05, 10, 20, 80, 5, 7, 30, 1));
+    assertThat(config.time()).isEqualTo(new TimeConfig(0.05, 10, 20, 80, 5, 7, 30, 1, 0, 0));
     assertThat(config.population()).isEqualTo(new PopulationConfig(100, 60));
     assertThat(config.dynamics().cell()).isEqualTo(new LifConfig(2, -0.5, 1.5, 2, 12, 8));
     assertThat(config.dynamics().synapses()).isEqualTo(new SynapseConfig(2, 4, new NeuronValues.Uniform(100), 20, 0.7, 0.6, 0));
-    assertThat(config.dynamics().noise()).isEqualTo(new NoiseConfig(NoiseModel.CURRENT, new NeuronValues.Uniform(0.65)));
+    assertThat(config.dynamics().noise()).isEqualTo(new NoiseConfig(NoiseModel.CURRENT, new NeuronValues.Uniform(0.65), NoiseGenerator.COMPUTED));
     assertThat(config.dynamics().learning())
         .isEqualTo(
             new LearningConfig(
                 0.04, 2, 0, true, SynapticCurrent.PLASTIC, TaskOrder.BuiltIn.IN_TURN, LearningRule.BALANCED,
                 FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16),
-                false));
+                false, FeedForwardFiring.POISSON));
     assertThat(config.numerics())
         .isEqualTo(new NumericsConfig(Precision.FLOAT64, new CovarianceConfig.Stored(CovarianceFormat.FLOAT64, 1)));
     assertThat(config.samples()).isEqualTo(new ExperimentConfig.Samples(50, 9));

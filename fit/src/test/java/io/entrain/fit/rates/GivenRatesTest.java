@@ -14,6 +14,7 @@ import io.entrain.recording.TargetSource.Activity;
 import io.entrain.recording.TargetSource.Rows;
 import io.entrain.recording.TargetSource.Sigma;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,7 @@ class GivenRatesTest {
     }
     Path file = directory.resolve("rates.h5");
     new Hdf5Writer(FileHeader.current("")).array("rates", table).write(file);
-    return new TargetSource(new Activity.Rates(new Sigma.Measured(), true), file, file);
+    return new TargetSource(new Activity.Rates(new Sigma.Measured(), true), List.of(file, file), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   @ParameterizedTest

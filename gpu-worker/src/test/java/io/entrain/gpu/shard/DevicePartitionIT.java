@@ -11,6 +11,7 @@ import io.entrain.learning.ChangePenalty;
 import io.entrain.learning.DivergenceException;
 import io.entrain.learning.LearnedRows;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.SparseMatrix;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -100,7 +101,7 @@ class DevicePartitionIT {
     NetworkModel model =
         new NetworkModel(
             m.time(), m.constants(), m.numerics(), m.learning(), m.staticSynapses(), m.plasticSynapses(), m.population(),
-            new ChangePenalty(penalty));
+            new ChangePenalty(SparseMatrix.dense(penalty)));
     TrialInputs inputs = io.entrain.verify.ChangedInputs.expected(network.inputs(0), m.neurons());
     LocalNetworkPart processors = onProcessors(model);
     LocalNetworkPart device = onDevice(model, 1);
