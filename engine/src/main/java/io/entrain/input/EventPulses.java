@@ -5,7 +5,6 @@ import io.entrain.config.PluginConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,8 +19,7 @@ import java.util.regex.Pattern;
  *   <tr><td>events, and one argument for each name</td><td>as for {@link EventResponses}</td></tr>
  *   <tr><td>duration</td><td>of the pulse of an event after time 0, ms</td></tr>
  *   <tr><td>peak</td><td>rate during a pulse, and of the last neuron</td></tr>
- *   <tr><td>jitter</td><td>optional: training changes the interval before each event by up to this fraction. Networks without this argument
- *       are those of release 0.7.0, whose hidden neurons do not wait for events</td></tr>
+ *   <tr><td>jitter</td><td>optional: training changes the interval before each event by up to this fraction</td></tr>
  *   <tr><td>mixtures</td><td>optional: pairs of tasks whose mixtures are trained, too, such as {@code "1&2, 2&3"}</td></tr>
  * </table>
  */
@@ -50,13 +48,13 @@ public final class EventPulses implements FeedForwardRates {
   private final double durationMs;
   private final double peakHz;
   private final double rowMs;
-  private final OptionalDouble jitter;
+  private final double jitter;
   private final List<Mixture> mixtures;
 
   public EventPulses(ExperimentConfig experiment, PluginConfig args) {
     eventsMs = EventResponses.timesOfEvents(args);
     pulses = pulses(eventsMs);
-    jitter = EventResponses.isSet(args, "jitter") ? OptionalDouble.of(args.number("jitter")) : OptionalDouble.empty();
+    jitter = EventResponses.isSet(args, "jitter") ? args.number("jitter") : 0;
     mixtures = EventResponses.isSet(args, "mixtures") ? mixtures(args.text("mixtures"), tasks()) : List.of();
     durationMs = args.number("duration");
     peakHz = 1000 * args.number("peak");
@@ -134,14 +132,9 @@ public final class EventPulses implements FeedForwardRates {
     return new Pulse(event, eventsMs.get(event), task).startMs(task);
   }
 
-  /** Whether the hidden neurons of the network wait for each event. */
-  public boolean waitsForEvents() {
-    return jitter.isPresent();
-  }
-
   /** The fraction by which training changes the interval before an event at most. */
   public double jitter() {
-    return jitter.orElse(0);
+    return jitter;
   }
 
   public List<Mixture> mixtures() {

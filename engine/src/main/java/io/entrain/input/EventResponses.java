@@ -106,7 +106,7 @@ public final class EventResponses implements FeedForwardRates {
         widths.map(this::shares).orElseGet(() -> rangeOfEvents().map(event -> Math.ceilDiv(event * neurons, eventsMs.size())).toArray());
   }
 
-  /** In parameter files of earlier releases, the name of an optional argument can be that of an event. */
+  /** Whether an optional argument is given. If an event has its name, the value is the time of that event. */
   static boolean isSet(PluginConfig args, String name) {
     return args.args().containsKey(name) && !eventNames(args).contains(name);
   }

@@ -55,10 +55,10 @@ class EventPulsesTest {
   }
 
   @Test
-  void shouldWaitForEventsOnlyIfJitterIsAnArgumentAndNoEvent() {
-    assertThat(pulses("").waitsForEvents()).isFalse();
-    assertThat(pulses("feedforward_rates.args.jitter = 0").waitsForEvents()).isTrue();
-    assertThat(pulses("feedforward_rates.args { events = \"start, cue, jitter\", jitter = 150 ms }").waitsForEvents()).isFalse();
+  void shouldJitterOnlyIfThatIsAnArgumentAndNoEvent() {
+    assertThat(pulses("").jitter()).isZero();
+    assertThat(pulses("feedforward_rates.args.jitter = 0.25").jitter()).isEqualTo(0.25);
+    assertThat(pulses("feedforward_rates.args { events = \"start, cue, jitter\", jitter = 150 ms }").jitter()).isZero();
   }
 
   @Test

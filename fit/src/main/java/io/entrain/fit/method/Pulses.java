@@ -41,7 +41,6 @@ record Pulses() implements FitMethod {
   /** With less, the conditions are so far apart that mixed pulses fall into one of them. */
   private static final DesignSetting HIDDEN_CLOCK = DesignSetting.number("hidden_clock", 0.7, DesignSetting.Rule.FRACTION);
   private static final DesignSetting HIDDEN_CODE = DesignSetting.number("hidden_code", 0.25, DesignSetting.Rule.FRACTION);
-  private static final DesignSetting HIDDEN_NOISE = DesignSetting.number("hidden_noise", 0.5, DesignSetting.Rule.FRACTION);
   private static final DesignSetting HIDDEN_NOISE_WIDTH = DesignSetting.number("hidden_noise_width", 1.5);
   private static final DesignSetting HIDDEN_FACTORS = DesignSetting.count("hidden_factors", 12);
   private static final DesignSetting HIDDEN_INHIBITION = DesignSetting.number("hidden_inhibition", 12, DesignSetting.Rule.NON_NEGATIVE);
@@ -63,7 +62,7 @@ record Pulses() implements FitMethod {
   @Override
   public List<DesignSetting> settings() {
     return List.of(
-        PULSE_LOOPS, PULSE_PENALTY, HIDDEN_RATE, HIDDEN_AMPLITUDE, HIDDEN_CLOCK, HIDDEN_CODE, HIDDEN_NOISE, HIDDEN_NOISE_WIDTH,
+        PULSE_LOOPS, PULSE_PENALTY, HIDDEN_RATE, HIDDEN_AMPLITUDE, HIDDEN_CLOCK, HIDDEN_CODE, HIDDEN_NOISE_WIDTH,
         HIDDEN_FACTORS, HIDDEN_INHIBITION, HIDDEN_RIDGE);
   }
 
@@ -136,7 +135,7 @@ record Pulses() implements FitMethod {
   static HiddenDesign hiddenDesign(DesignOverrides settings) {
     return new HiddenDesign(
         settings.number(HIDDEN_RATE), settings.number(HIDDEN_AMPLITUDE), settings.number(HIDDEN_CLOCK), settings.number(HIDDEN_CODE),
-        settings.number(HIDDEN_NOISE), settings.number(HIDDEN_NOISE_WIDTH), settings.count(HIDDEN_FACTORS),
+        settings.number(HIDDEN_NOISE_WIDTH), settings.count(HIDDEN_FACTORS),
         settings.number(HIDDEN_INHIBITION), settings.number(HIDDEN_RIDGE));
   }
 

@@ -16,8 +16,15 @@ import java.util.stream.IntStream;
  *
  * <p>The noise has two parts. One tells the time: it is smooth, new in each interval, and the same in all conditions. The other
  * is a constant code for each condition. If it is small, the conditions have nearby trajectories, and mixtures can run between them.
+ * The first two axes of all arrays are {@code [condition][bin]}.
  */
-final class EventTiming implements HiddenTiming {
+final class EventTiming {
+  /** The times of the factors after that of a target, in synaptic time constants. Most are later, because synapses delay their effect. */
+  private static final List<Double> LAGS = List.of(-0.5, 0.0, 0.5, 1.0, 1.5);
+
+  /** The kernel that smooths the noise ends after this number of standard deviations. */
+  private static final int KERNEL_WIDTHS = 3;
+
   /** Without mixtures, the code takes the rest of the variance of the clock. Conditions that are far apart are remembered better. */
   private static final double UNMIXED_CLOCK = 0.5;
 
@@ -50,7 +57,7 @@ final class EventTiming implements HiddenTiming {
     conditions = draft.rates().conditions();
     bins = draft.rates().bins();
     binMs = draft.binMs();
-    kernel = HiddenTiming.kernel(design.noiseWidth() * intervals.rowsPerTau());
+    kernel = kernel(design.noiseWidth() * intervals.rowsPerTau());
     double[][] readings = new double[intervals.count()][];
     Arrays.setAll(readings, interval -> readings(draft.controlRates(), interval));
     moments = new Moment[draft.controlRates().conditions()][bins];
@@ -74,14 +81,14 @@ final class EventTiming implements HiddenTiming {
         : IntervalClock.readings(rates, control -> intervals.first(control, interval), control -> intervals.end(control, interval));
   }
 
-  @Override
-  public double[][][] states(double[][][] factors) {
+  /** The states of an area: a delay embedding of its {@link LatentFactors}. */
+  double[][][] states(double[][][] factors) {
     double[][][] states = new double[conditions][bins][];
     for (int control = 0; control < moments.length; control++) {
       for (int bin = 0; bin < bins; bin++) {
         Moment now = moments[control][bin];
         double[] state = now.told > 0 ? embedding(factors[control], control, now.interval, now.reading) : meanEmbedding(factors, now);
-        states[control][bin] = now.passed < 1 ? HiddenTiming.interpolate(states[control][now.first - 1], state, now.passed) : state;
+        states[control][bin] = now.passed < 1 ? interpolate(states[control][now.first - 1], state, now.passed) : state;
       }
     }
     for (Stimulation stimulation : stimulations) {
@@ -98,7 +105,7 @@ final class EventTiming implements HiddenTiming {
     double[][] atLags = new double[LAGS.size()][];
     for (int lag = 0; lag < atLags.length; lag++) {
       double bin = Math.clamp(intervals.first(control, interval) + time + LAGS.get(lag) * intervals.rowsPerTau(), 0, last);
-      atLags[lag] = HiddenTiming.interpolate(factors[(int) bin], factors[Math.min((int) bin + 1, last)], bin % 1);
+      atLags[lag] = interpolate(factors[(int) bin], factors[Math.min((int) bin + 1, last)], bin % 1);
     }
     return Vectors.concatenate(atLags, atLags.length);
   }
@@ -123,8 +130,8 @@ final class EventTiming implements HiddenTiming {
     return state;
   }
 
-  @Override
-  public double[][] noise(int neuron, double[][] selectivities) {
+  /** Smooth noise with a variance of 1. {@code selectivities}: as in {@link StimulatedArea}. */
+  double[][] noise(int neuron, double[][] selectivities) {
     double[][] ofIntervals = new double[intervals.count()][];
     Arrays.setAll(ofIntervals, interval -> smoothNoise(neuron, 2 + interval));
     double[] codes = random.normals(neuron, 1, moments.length + 1);
@@ -162,8 +169,25 @@ final class EventTiming implements HiddenTiming {
     return values[below] + (position - below) * (values[below + 1] - values[below]);
   }
 
-  @Override
-  public double noiseFraction() {
+  /** The fraction of the variance of a target that is noise. */
+  double noiseFraction() {
     return design.clockFraction() + (1 - design.clockFraction()) * design.codeFraction();
+  }
+
+  /** A Gaussian kernel that keeps the variance of white noise. {@code width}: its standard deviation, in bins. */
+  private static double[] kernel(double width) {
+    int margin = (int) (KERNEL_WIDTHS * width);
+    double[] gaussian = new double[2 * margin + 1];
+    for (int lag = -margin; lag <= margin; lag++) {
+      gaussian[margin + lag] = StrictMath.exp(-0.5 * lag * lag / (width * width));
+    }
+    return Vectors.divided(gaussian, Math.sqrt(Vectors.dot(gaussian, gaussian)));
+  }
+
+  private static double[] interpolate(double[] from, double[] to, double fraction) {
+    double[] between = new double[from.length];
+    Vectors.addScaled(between, to, fraction);
+    Vectors.addScaled(between, from, 1 - fraction);
+    return between;
   }
 }

@@ -7,12 +7,11 @@ package io.entrain.fit.pulses;
  * @param amplitude the standard deviation of its target, in units of the threshold
  * @param clockFraction the fraction of the variance of its target that tells only the time since the last event
  * @param codeFraction the fraction of the remaining variance that tells only the condition
- * @param noiseFraction takes the place of both in the networks of release 0.7.0, whose noise tells the time and the condition at once
  * @param noiseWidth the standard deviation of the Gaussian kernel that smooths the noise, in synaptic time constants
  * @param maxFactors the largest number of latent factors of an area
  * @param inhibition the current of the uniform inhibition at the mean rate of the hidden neurons, in units of the threshold
  * @param ridge the ridge penalty on all recurrent weights, as a multiple of the variance that Poisson spikes would give a trace
  */
 public record HiddenDesign(
-    double meanRateHz, double amplitude, double clockFraction, double codeFraction, double noiseFraction, double noiseWidth, int maxFactors,
+    double meanRateHz, double amplitude, double clockFraction, double codeFraction, double noiseWidth, int maxFactors,
     double inhibition, double ridge) {}

@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.data.RateTable;
-import io.entrain.input.EventPulses;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
@@ -24,7 +23,7 @@ import java.util.function.ToDoubleBiFunction;
  * the {@link LatentFactors} of its area at several nearby times (a delay embedding). Smooth noise is added, which tells apart the times and
  * conditions at which the recorded rates are alike, as the hints of full-FORCE do (DePasquale et al., 2018). Until a pulse has told the
  * condition, all conditions have the same targets. A stimulation changes their rates and their selectivity as it changes those of
- * their {@link StimulatedArea}. The {@link HiddenTiming} says how both parts depend on the events.
+ * their {@link StimulatedArea}. The {@link EventTiming} says how both parts depend on the events.
  *
  * <pre>input = offset + amplitude (sqrt(1 - f) mixture + sqrt(f) noise)</pre>
  *
@@ -45,7 +44,7 @@ final class HiddenTargets {
   private final int controls;
   private final int bins;
   private final RandomStream random;
-  private final HiddenTiming timing;
+  private final EventTiming timing;
 
   HiddenTargets(Draft draft, HiddenDesign design) {
     this.draft = draft;
@@ -56,7 +55,7 @@ final class HiddenTargets {
     controls = draft.controlRates().conditions();
     bins = draft.rates().bins();
     random = RandomStream.of(config.seed(), "hidden-targets");
-    timing = EventPulses.of(config).waitsForEvents() ? new EventTiming(draft, design, random) : new FixedTiming(draft, design, random);
+    timing = new EventTiming(draft, design, random);
   }
 
   /** Returns the total input of each hidden neuron. {@code neurons}: the table of all neurons, with their areas. */

@@ -26,7 +26,7 @@ class DesignOverridesTest {
       loops=2.5         | loops=2.5: must be a whole number above 0
       loops=0           | loops=0: must be a whole number above 0
       max_loop_gain=NaN | max_loop_gain=NaN: must be a number above 0
-      hidden_noise=1.5  | hidden_noise=1.5: must be a number from 0 to 1
+      hidden_clock=1.5  | hidden_clock=1.5: must be a number from 0 to 1
       loops=2,loops=3   | loops=3: this setting is given twice
       """)
   void shouldNameTheRuleThatIsBroken(String text, String message) {
