@@ -59,7 +59,7 @@ feedforward_rates {{
     events = cue
     cue = [{cue} ms, {cue} ms]   # one time for each task: the responses differ
     responses = cues
-    earliest = 50 ms
+    narrowest = 50 ms
     widest = 100 ms
     peak = 400 Hz
     base = 1 Hz

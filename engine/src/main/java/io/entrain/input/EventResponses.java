@@ -6,7 +6,6 @@ import io.entrain.config.PluginConfig;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
@@ -24,8 +23,6 @@ import java.util.stream.IntStream;
  *       after the event</td></tr>
  *   <tr><td>narrowest</td><td>smallest width of tiled responses, ms. They follow one another from the event itself until the next one, or
  *       until the end of the trial, in the task in which this takes longest. An event has the more neurons, the longer this is</td></tr>
- *   <tr><td>earliest</td><td>in place of narrowest, as in earlier versions: time from the event to the earliest peak of tiled responses
- *       in ms. They end at the mean time of the next event, and all events have the same number of neurons</td></tr>
  *   <tr><td>widest</td><td>largest width of tiled responses, ms. They become wider with their latency, up to this limit</td></tr>
  *   <tr><td>tonic</td><td>optional: the number of neurons, the last ones, that respond to no event and always fire at the peak rate.
  *       Their weights give each neuron of the network a constant current</td></tr>
@@ -38,11 +35,7 @@ import java.util.stream.IntStream;
  */
 public final class EventResponses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS =
-      Set.of("events", "responses", "narrowest", "earliest", "widest", "peak", "base", "tonic", "task_coding");
-
-  /** Width of a tiled response, as a part of its latency. */
-  private static final double RELATIVE_WIDTH = 0.35;
+  public static final Set<String> ARGUMENTS = Set.of("events", "responses", "narrowest", "widest", "peak", "base", "tonic", "task_coding");
 
   /** A one-hot response is 0 beyond this number of widths from its peak. */
   private static final double EXTENT = 4;
@@ -65,9 +58,7 @@ public final class EventResponses implements FeedForwardRates {
 
   private final boolean tiled;
   private final boolean oneHot;
-  private final Optional<ResponseWidths> widths;
-  private final double earliestMs;
-  private final double widestMs;
+  private final ResponseWidths widths;
   private final double peakHz;
   private final double baseHz;
   private final double durationMs;
@@ -81,9 +72,7 @@ public final class EventResponses implements FeedForwardRates {
     neurons = experiment.population().feedForward() - tonicNeurons(args, experiment.population().feedForward());
     durationMs = experiment.time().trainDurationMs();
     rowMs = experiment.time().feedForwardInterval() * experiment.time().dtMs();
-    boolean fromEvents = args.args().containsKey("narrowest");
-    earliestMs = fromEvents ? 0 : args.number("earliest");
-    widestMs = args.number("widest");
+    widths = new ResponseWidths(args.number("narrowest"), args.number("widest"));
     peakHz = 1000 * args.number("peak");
     baseHz = 1000 * args.number("base");
     String responses = args.text("responses");
@@ -92,18 +81,14 @@ public final class EventResponses implements FeedForwardRates {
     String coding = isSet(args, "task_coding") ? args.text("task_coding") : "random";
     require(coding.equals("random") || coding.equals("one_hot"), "task_coding = " + coding + ": must be random or one_hot");
     oneHot = tiled && coding.equals("one_hot");
-    require(fromEvents || earliestMs > 0, "earliest = " + earliestMs + " ms: must be positive");
-    require(widestMs > 0, "widest = " + widestMs + " ms: must be positive");
-    widths = fromEvents ? Optional.of(new ResponseWidths(args.number("narrowest"), widestMs)) : Optional.empty();
     require(
-        widths.stream().allMatch(limits -> limits.narrowestMs() > 0 && limits.narrowestMs() <= widestMs),
-        "narrowest = " + args.args().get("narrowest") + " ms: must be positive, and at most widest = " + widestMs + " ms");
+        widths.narrowestMs() > 0 && widths.narrowestMs() <= widths.widestMs(),
+        "narrowest = " + widths.narrowestMs() + " ms: must be positive, and at most widest = " + widths.widestMs() + " ms");
     eventsMs = timesOfEvents(args);
     require(
         eventsMs.size() <= neurons || neurons == 0,
         "LX = %d: must be at least the number of events, %d".formatted(neurons, eventsMs.size()));
-    firstNeurons =
-        widths.map(this::shares).orElseGet(() -> rangeOfEvents().map(event -> Math.ceilDiv(event * neurons, eventsMs.size())).toArray());
+    firstNeurons = shares();
   }
 
   /** Whether an optional argument is given. If an event has its name, the value is the time of that event. */
@@ -134,17 +119,13 @@ public final class EventResponses implements FeedForwardRates {
     return tonic;
   }
 
-  private IntStream rangeOfEvents() {
-    return IntStream.rangeClosed(0, eventsMs.size());
-  }
-
   /** The first neuron of each event, and the number of neurons: events share them in proportion to the number of widths. */
-  private int[] shares(ResponseWidths limits) {
+  private int[] shares() {
     double[] until = new double[eventsMs.size() + 1];
     for (int event = 0; event < eventsMs.size(); event++) {
-      until[event + 1] = until[event] + sequences(event) * limits.until(longestMs(event));
+      until[event + 1] = until[event] + sequences(event) * widths.until(longestMs(event));
     }
-    return rangeOfEvents().map(event -> {
+    return IntStream.rangeClosed(0, eventsMs.size()).map(event -> {
       long share = Math.round(neurons * until[event] / until[until.length - 1]);
       return (int) Math.max(event, Math.min(share, neurons - eventsMs.size() + event));
     }).toArray();
@@ -201,15 +182,13 @@ public final class EventResponses implements FeedForwardRates {
     if (!tiled) {
       return cue(startMs, neuron, place, peakHz * gain);
     }
-    return widths.isPresent()
-        ? tileFromEvent(widths.get(), startMs, place * widths.get().until(longestMs(event)), peakHz * gain)
-        : tile(startMs, event, place, peakHz * gain);
+    return tile(startMs, place * widths.until(longestMs(event)), peakHz * gain);
   }
 
   /** {@code count}: number of widths between the event and the response. */
-  private DoubleUnaryOperator tileFromEvent(ResponseWidths limits, double startMs, double count, double heightHz) {
-    double latencyMs = limits.latencyMs(count);
-    double widthMs = limits.at(latencyMs);
+  private DoubleUnaryOperator tile(double startMs, double count, double heightHz) {
+    double latencyMs = widths.latencyMs(count);
+    double widthMs = widths.at(latencyMs);
     return timeMs -> {
       double late = (timeMs - startMs - latencyMs) / widthMs;
       return timeMs < startMs || (oneHot && Math.abs(late) > EXTENT) ? baseHz : baseHz + heightHz * StrictMath.exp(-late * late / 2);
@@ -219,7 +198,7 @@ public final class EventResponses implements FeedForwardRates {
   /** The longest time in any task from an event to the next one, or to the end of the trial; at least the width of a response. */
   private double longestMs(int event) {
     int tasks = eventsMs.stream().mapToInt(times -> times.length).max().orElseThrow();
-    double longest = widestMs;
+    double longest = widths.widestMs();
     for (int task = 0; task < tasks; task++) {
       double next = event + 1 < eventsMs.size() ? time(event + 1, task) : durationMs;
       longest = Math.max(longest, next - time(event, task));
@@ -231,31 +210,6 @@ public final class EventResponses implements FeedForwardRates {
     return eventsMs.get(event).length > 1 && (tiled || eventsMs.subList(0, event).stream().allMatch(times -> times.length == 1));
   }
 
-  /** Number of responses, each as wide as at its place, that fit between the earliest latency and this one. */
-  private double widthsUntil(double latencyMs) {
-    double growing = Math.max(earliestMs, Math.min(latencyMs, widestMs / RELATIVE_WIDTH));
-    return StrictMath.log(growing / earliestMs) / RELATIVE_WIDTH + Math.max(0, latencyMs - growing) / widestMs;
-  }
-
-  /** Inverse of {@link #widthsUntil}. */
-  private double latencyMs(double widths) {
-    double growing = Math.max(earliestMs, widestMs / RELATIVE_WIDTH);
-    double whileGrowing = widthsUntil(growing);
-    return widths <= whileGrowing
-        ? earliestMs * StrictMath.exp(RELATIVE_WIDTH * widths)
-        : growing + (widths - whileGrowing) * widestMs;
-  }
-
-  /** {@code place}: place of the neuron among those that respond to the event, from 0 to 1. */
-  private DoubleUnaryOperator tile(double startMs, int event, double place, double heightHz) {
-    double latencyMs = latencyMs(place * widthsUntil(latestMs(event)));
-    double widthMs = Math.min(RELATIVE_WIDTH * latencyMs, widestMs);
-    return timeMs -> {
-      double late = (timeMs - startMs - latencyMs) / widthMs;
-      return baseHz + heightHz * StrictMath.exp(-late * late / 2);
-    };
-  }
-
   private DoubleUnaryOperator cue(double startMs, int neuron, double place, double heightHz) {
     double latencyMs = EARLIEST_CUE_MS + (LATEST_CUE_MS - EARLIEST_CUE_MS) * random.sequence(neuron, -1).nextUniform();
     double decayMs = SHORTEST_CUE_MS * StrictMath.pow(LONGEST_CUE_MS / SHORTEST_CUE_MS, place);
@@ -263,16 +217,6 @@ public final class EventResponses implements FeedForwardRates {
       double late = timeMs - startMs - latencyMs;
       return late < 0 ? baseHz : baseHz + heightHz * StrictMath.exp(-late / decayMs);
     };
-  }
-
-  /** Latency of the last tiled response to an event: until the next event, or until the end of the trial. */
-  private double latestMs(int event) {
-    double next = event + 1 < eventsMs.size() ? mean(event + 1) : durationMs;
-    return Math.max(2 * earliestMs, next - mean(event));
-  }
-
-  private double mean(int event) {
-    return Arrays.stream(eventsMs.get(event)).average().orElseThrow();
   }
 
   private double time(int event, int task) {

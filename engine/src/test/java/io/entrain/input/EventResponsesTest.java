@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class EventResponsesTest {
   private static EventResponses responses(int neurons, String args) {
-    return create(neurons, "earliest = 50 ms, widest = 10 s, " + args);
+    return create(neurons, "narrowest = 50 ms, widest = 50 ms, " + args);
   }
 
   private static EventResponses create(int neurons, String args) {
@@ -60,10 +60,10 @@ class EventResponsesTest {
   @Test
   void shouldTileTheTimeFromEachEventToTheNext() {
     EventResponses responses = responses(6, "events = \"cue, go\", cue = 200 ms, go = 1000 ms");
-    assertThat(peak(responses, 0, 0)).isBetween(249, 250);
-    assertThat(peak(responses, 0, 1)).isBetween(399, 400);
+    assertThat(peak(responses, 0, 0)).isEqualTo(200);
+    assertThat(peak(responses, 0, 1)).isBetween(599, 600);
     assertThat(peak(responses, 0, 2)).isBetween(999, 1000);
-    assertThat(peak(responses, 0, 3)).isBetween(1049, 1050);
+    assertThat(peak(responses, 0, 3)).isEqualTo(1000);
     assertThat(peak(responses, 0, 5)).isBetween(1999, 2000);
   }
 
@@ -76,7 +76,7 @@ class EventResponsesTest {
   @Test
   void shouldTellTasksApartByEventsWithATimeForEachTask() {
     EventResponses responses = responses(4, "events = \"ready, cue\", ready = 0 ms, cue = [900 ms, 900 ms]");
-    assertThat(responses.response(0, 0).applyAsDouble(50)).isEqualTo(responses.response(1, 0).applyAsDouble(50)).isEqualTo(101);
+    assertThat(responses.response(0, 0).applyAsDouble(0)).isEqualTo(responses.response(1, 0).applyAsDouble(0)).isEqualTo(101);
     assertThat(responses.response(0, 2).applyAsDouble(950)).isNotCloseTo(responses.response(1, 2).applyAsDouble(950), within(1.0));
   }
 
@@ -137,7 +137,7 @@ class EventResponsesTest {
   @Test
   void shouldLetTheLastNeuronsFireAtThePeakRateIfTheyAreTonic() {
     EventResponses responses = responses(5, "events = cue, cue = [200 ms, 300 ms], tonic = 2");
-    assertThat(peak(responses, 0, 2)).isBetween(1949, 1950);
+    assertThat(peak(responses, 0, 2)).isEqualTo(1999);
     assertThat(responses.response(0, 3).applyAsDouble(0)).isEqualTo(responses.response(1, 4).applyAsDouble(1500)).isEqualTo(100);
   }
 
@@ -149,7 +149,7 @@ class EventResponsesTest {
 
   @Test
   void shouldAcceptAnEventThatIsCalledTonic() {
-    assertThat(peak(responses(2, "events = tonic, tonic = 200 ms"), 0, 0)).isBetween(249, 250);
+    assertThat(peak(responses(2, "events = tonic, tonic = 200 ms"), 0, 0)).isEqualTo(200);
   }
 
   @Test
