@@ -154,7 +154,7 @@ final class PooledRecording {
             tables(whole, parts, content -> content.heldOut().get(fold), false)))
         .toList();
     ConvertedRecording result = new ConvertedRecording(
-        neurons, trials.table(), tasks, timing, rates, folds, activity(whole, parts), whole.stimulations(), Json.pretty(provenance));
+        neurons, trials.table(), tasks, timing, rates, folds, activity(parts), whole.stimulations(), Json.pretty(provenance));
     int[] counts = new int[tasks.size()];
     Arrays.stream(trials.table().numbers(ConvertedRecording.TASK)).filter(task -> task > 0).forEach(task -> counts[(int) task - 1]++);
     String checksum = contents.stream().map(Content::activityChecksum).collect(Collectors.joining());
@@ -186,12 +186,12 @@ final class PooledRecording {
     };
   }
 
-  private Optional<PooledActivity> activity(Session whole, List<SessionPart> parts) {
+  private Optional<PooledActivity> activity(List<SessionPart> parts) {
     List<RecordedActivity> sessions = IntStream.range(0, parts.size()).boxed()
         .flatMap(i -> contents.get(i).activity().map(stored -> stored.withTasks(parts.get(i).tasks())).stream()).toList();
     return sessions.size() < parts.size()
         ? Optional.empty()
-        : Optional.of(new PooledActivity(parts, sessions, oneSource ? JoinedActivity.of(whole, parts, sessions) : Optional.empty()));
+        : Optional.of(new PooledActivity(parts, sessions));
   }
 
   private List<Stimulation> stimulations(List<SessionPart> parts, int neurons) {

@@ -6,13 +6,8 @@ import io.entrain.metrics.SpikeDatasets;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The activity of several sessions, each in a group of the file, with its own numbers of neurons.
- *
- * @param joined the same as the trials of one recording, for the root of the file; usually empty
- */
-public record PooledActivity(List<SessionPart> parts, List<RecordedActivity> sessions, Optional<RecordedActivity> joined)
-    implements RecordedActivity {
+/** The activity of several sessions, each in a group of the file, with its own numbers of neurons. */
+public record PooledActivity(List<SessionPart> parts, List<RecordedActivity> sessions) implements RecordedActivity {
   @Override
   public void addTo(Hdf5Writer writer, int rows, int neurons) {
     for (int index = 0; index < parts.size(); index++) {
@@ -22,7 +17,6 @@ public record PooledActivity(List<SessionPart> parts, List<RecordedActivity> ses
           part.group().replaceFirst("/$", ""),
           () -> activity.addTo(writer.text("name", part.name()).ints("neuron_index", part.neurons()), rows, part.neurons().length));
     }
-    joined.ifPresent(all -> all.addTo(writer, rows, neurons));
   }
 
   /** Whether a file has such activity. */

@@ -23,11 +23,6 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     return Math.round(timeMs * UNITS_PER_MS) << NEURON_BITS | neuron;
   }
 
-  /** A packed spike with another number of its neuron. */
-  public static long renumber(long spike, int[] numbers) {
-    return spike >> NEURON_BITS << NEURON_BITS | numbers[(int) (spike & (1L << NEURON_BITS) - 1)];
-  }
-
   @Override
   public void addTo(Hdf5Writer writer, int rows, int neurons) {
     int trials = tasks.length;
