@@ -189,7 +189,7 @@ class Experiment:
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
         folder = directory / stored.SIMULATED if scored else directory
-        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder, "independent": True}
+        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
         command.run("test", directory, *command.options({**options, **given}))
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")

@@ -64,7 +64,7 @@ class StoredFits(unittest.TestCase):
 
 
 class PerturbedSpikesTest(StoredFits):
-    def test_simulates_independent_trials_in_a_fit_whose_tests_are_antithetic(self) -> None:
+    def test_simulates_independent_trials_in_a_fit_whose_score_has_antithetic_ones(self) -> None:
         totals = self.stored("8458bc76", "fitted").simulate(200, seed=1).counts()[:200].sum(axis=(1, 2)).reshape(-1, 4)
         self.assertLess(abs(np.corrcoef(totals[:, :2].ravel(), totals[:, 2:].ravel())[0, 1]), 0.3)
 

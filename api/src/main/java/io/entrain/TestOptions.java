@@ -3,7 +3,6 @@ package io.entrain;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.job.TestJob;
 import io.entrain.metrics.SpikeFormat;
-import io.entrain.training.TestOptions.Sampling;
 import io.entrain.training.TestOptions.SpikeOutput;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 public final class TestOptions {
   private final int trials;
   private boolean saveSpikes;
-  private Sampling sampling = Sampling.DEFAULT;
   private int @Nullable [] neurons;
   private @Nullable RestorePoint restorePoint;
 
@@ -46,14 +44,12 @@ public final class TestOptions {
     return this;
   }
 
-  /** Simulates independent trials in a network of release 0.7.0, too, whose trials otherwise come in antithetic pairs. */
+  /** Simulates independent trials, which is the default. */
   public TestOptions independent() {
-    sampling = Sampling.INDEPENDENT;
     return this;
   }
 
   TestJob.Request request(Path directory) {
-    return new TestJob.Request(directory, trials, neurons, restorePoint, saveSpikes ? new SpikeOutput(null, SpikeFormat.SONATA) : null)
-        .with(sampling);
+    return new TestJob.Request(directory, trials, neurons, restorePoint, saveSpikes ? new SpikeOutput(null, SpikeFormat.SONATA) : null);
   }
 }

@@ -32,7 +32,7 @@ public final class TestJob {
     /** A test with the usual random numbers. */
     public Request(
         Path directory, int trials, int @Nullable [] neurons, @Nullable RestorePoint checkpoint, TestOptions.@Nullable SpikeOutput spikes) {
-      this(directory, trials, neurons, checkpoint, spikes, null, directory, TestOptions.Sampling.DEFAULT);
+      this(directory, trials, neurons, checkpoint, spikes, null, directory, TestOptions.Sampling.INDEPENDENT);
     }
 
     public Request with(TestOptions.Sampling other) {

@@ -11,14 +11,8 @@ import io.entrain.random.RandomStream;
  * @param groups the group of each neuron, such as the session in which it was recorded
  * @param loadings the current for each unit of a factor, {@code [neuron][factor]}, in units of the threshold
  * @param privateDeviations the standard deviation of the private part of each neuron
- * @param antitheticTests whether pairs of test trials have opposite currents by default, as in the networks of release 0.7.0
  */
-public record TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations, TimeCourse timeCourse, boolean antitheticTests) {
-  /** Currents that are independent in the trials of a test. */
-  public TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations, TimeCourse timeCourse) {
-    this(groups, loadings, privateDeviations, timeCourse, false);
-  }
-
+public record TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations, TimeCourse timeCourse) {
   /** The number of factors of each group. */
   public int factors() {
     return loadings[0].length;

@@ -259,11 +259,6 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return tasks.getFirst().trialCurrents();
   }
 
-  /** Whether pairs of test trials have opposite trial currents by default. Only the networks of release 0.7.0 keep such trials. */
-  public boolean hasAntitheticTests() {
-    return trialCurrents().filter(TrialCurrents::antitheticTests).isPresent();
-  }
-
   /** The mean spike traces of the feed-forward neurons at each update of the weights in a task, 1/ms. */
   public List<double[]> expectedInputTraces(TaskTables task) {
     TimeConfig time = config.time();

@@ -19,13 +19,11 @@ public final class TrialCurrentsFile {
   private static final String PRIVATE = "private";
   private static final String CONSTANT_SHARE = "constant_share";
   private static final String TAU = "tau_ms";
-  private static final String INDEPENDENT_TESTS = "independent_tests";
 
   private TrialCurrentsFile() {}
 
   static void write(ExperimentFiles files, TrialCurrents currents) {
-    writer(files, currents.timeCourse()).attribute("/", INDEPENDENT_TESTS, 1).ints(GROUP, currents.groups())
-        .array(LOADINGS, currents.loadings())
+    writer(files, currents.timeCourse()).ints(GROUP, currents.groups()).array(LOADINGS, currents.loadings())
         .doubles(PRIVATE, currents.privateDeviations()).write(files.path(ExperimentFiles.TRIAL_CURRENTS));
   }
 
@@ -43,9 +41,7 @@ public final class TrialCurrentsFile {
       if (!Stream.concat(Arrays.stream(loadings), Stream.of(deviations)).flatMapToDouble(Arrays::stream).allMatch(Double::isFinite)) {
         throw new DataFileException(path, "datasets " + LOADINGS + " and " + PRIVATE, "must contain only finite numbers");
       }
-      TimeCourse course = timeCourse(file, path);
-      boolean antithetic = !course.isConstant() && !file.hasAttribute("/", INDEPENDENT_TESTS);
-      return Optional.of(new TrialCurrents(file.array(int[].class, GROUP, neurons), loadings, deviations, course, antithetic));
+      return Optional.of(new TrialCurrents(file.array(int[].class, GROUP, neurons), loadings, deviations, timeCourse(file, path)));
     }
   }
 
@@ -55,7 +51,7 @@ public final class TrialCurrentsFile {
     return course.isConstant() ? writer : writer.attribute("/", CONSTANT_SHARE, course.constantShare()).attribute("/", TAU, course.tauMs());
   }
 
-  /** Reads and checks the attributes of {@link #writer}. Files of release 0.6.0 have none. */
+  /** Reads and checks the attributes of {@link #writer}. Without them, the currents are constant. */
   public static TimeCourse timeCourse(Hdf5File file, Path path) {
     if (!file.hasAttribute("/", TAU)) {
       return TimeCourse.CONSTANT;

@@ -19,24 +19,15 @@ public record TestOptions(
     @Nullable Long seed, Sampling sampling) {
   /** How the trial currents of different trials are related. */
   public enum Sampling {
-    /** Trials are independent, but a network of release 0.7.0 keeps its antithetic pairs, with a warning. */
-    DEFAULT,
-    /** Trials are independent in any network. */
+    /** Trials are independent. */
     INDEPENDENT,
-    /** Pairs of trials have opposite currents, which makes the score of a fit less noisy. Networks of release 0.6.0 have no pairs. */
+    /** Pairs of trials have opposite currents if these fluctuate, which makes the score of a fit less noisy. */
     ANTITHETIC
   }
 
-  /** Options of a test with the default sampling. */
-  public TestOptions(
-      int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
-      @Nullable Long seed) {
-    this(trials, neurons, restorePoint, threads, spikes, seed, Sampling.DEFAULT);
-  }
-
-  /** Options of a test with the usual random numbers. */
+  /** Options of a test of independent trials with the usual random numbers. */
   public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
-    this(trials, neurons, restorePoint, threads, spikes, null);
+    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT);
   }
 
   /**

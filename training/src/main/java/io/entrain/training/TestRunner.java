@@ -80,11 +80,6 @@ public final class TestRunner {
 
   /** Runs the trials. Writes the file of spikes into a folder, if the options ask for it. */
   public TestResults run(Path folder, TrainingListener listener) {
-    if (options.sampling() == TestOptions.Sampling.DEFAULT && isAntithetic() && options.trials() > TrialBatch.PAIR_DISTANCE) {
-      listener.warn(
-          "these trials are not independent: in a network of release 0.7.0, trials 1 and 3, 2 and 4 and so on have opposite trial "
-              + "currents. For statistics over trials, test with --independent");
-    }
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
       return runTrials(listener);
@@ -105,11 +100,8 @@ public final class TestRunner {
   }
 
   private boolean isAntithetic() {
-    return switch (options.sampling()) {
-      case DEFAULT -> experiment.hasAntitheticTests();
-      case INDEPENDENT -> false;
-      case ANTITHETIC -> experiment.trialCurrents().filter(TrialCurrents::fluctuates).isPresent();
-    };
+    return options.sampling() == TestOptions.Sampling.ANTITHETIC
+        && experiment.trialCurrents().filter(TrialCurrents::fluctuates).isPresent();
   }
 
   /** The random numbers of trials with a seed; null: the usual ones. */

@@ -35,7 +35,7 @@ public record TrialBatch(
   /** The inputs of one trial of a test. {@code trial}: its number among those of its task, from 0. */
   public static RandomTrialInputs testInputs(Experiment experiment, int task, int trial) {
     Trial one = new Trial(Math.addExact(Math.multiplyExact(trial, experiment.tasks().size()), task), task);
-    return new TrialBatch(TestRunner.STREAM, experiment.hasAntitheticTests(), List.of(one), null, List.of()).inputs(experiment, 0);
+    return new TrialBatch(TestRunner.STREAM, false, List.of(one), null, List.of()).inputs(experiment, 0);
   }
 
   /** The trials with these indices. */

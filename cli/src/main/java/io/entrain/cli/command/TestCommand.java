@@ -112,10 +112,8 @@ public final class TestCommand extends BaseCommand {
       description = "Write the results there, without figures, and keep the last test of DIR, such as the trials that a fit has scored.")
   private @Nullable Path folder;
 
-  @Option(
-      names = "--independent",
-      description = "Simulate independent trials in a fit of release 0.7.0, too, whose trials otherwise come in antithetic pairs.")
-  private boolean independent;
+  @Option(names = "--independent", description = "Simulate independent trials, which is the default.")
+  boolean independent;
 
   @Option(names = "--no-plot", description = "Write only HDF5 files, no figures.")
   private boolean noPlot;
@@ -127,9 +125,8 @@ public final class TestCommand extends BaseCommand {
     RestorePoint checkpoint = OptionConverters.Checkpoint.point(restore);
     SpikeFormat spikeFormat = SpikeFormat.parse(spikesFormat);
     boolean submitted = submission.given(spec());
-    if ((seed != null || folder != null || independent) && submitted) {
-      throw new ConfigException(
-          (seed != null ? "--seed" : independent ? "--independent" : "--save-in") + ": applies only to a test on this machine");
+    if ((seed != null || folder != null) && submitted) {
+      throw new ConfigException((seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine");
     }
     if (perturbation.given()) {
       if (submitted) {
@@ -143,7 +140,7 @@ public final class TestCommand extends BaseCommand {
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
         spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed,
-        folder == null ? directory : folder, independent ? TestOptions.Sampling.INDEPENDENT : TestOptions.Sampling.DEFAULT);
+        folder == null ? directory : folder, TestOptions.Sampling.INDEPENDENT);
     if (submitted) {
       Job job = new Job.Test(trials, typed("--neurons"), restore, typed("--spikes"), spikesFormat, noPlot, figures.name());
       return submission.submit(this, directory, job, outputFormat.json());
@@ -156,9 +153,6 @@ public final class TestCommand extends BaseCommand {
     if (neurons != null || spikes != null && OptionConverters.Neurons.indices(spikes) != null) {
       throw new ConfigException(
           "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
-    }
-    if (independent) {
-      throw new ConfigException("--independent: applies only to a test without a perturbation; perturbed trials are always independent");
     }
     if (seed != null && folder == null) {
       throw new ConfigException("--seed " + seed + ": needs --save-in with a perturbation, because all stored ones have the same trials");
