@@ -127,9 +127,10 @@ class PooledConversionTest {
     assertThat(pooled.neurons().numbers("rate")).containsOnly(1);
     assertThat(pooled.neurons().numbers("id")).containsExactly(0, 1, 2, 3, 4, 5, 6, 7);
     assertThat(sessions(pooled).get(1).part().neurons()).containsExactly(1, 5);
-    SpikeTrains.Trial inEarlierLayout = SpikeTrains.read(target).trials().get(13);
-    assertThat(inEarlierLayout.neurons()).containsExactly(5);
-    assertThat(IntStream.range(0, 8).filter(neuron -> inEarlierLayout.observes(neuron, 0, 500))).containsExactly(1, 5);
+    assertThat(sessions(pooled).get(1).read().trials().get(1).neurons()).containsExactly(1);
+    try (Hdf5File file = Hdf5File.open(target)) {
+      assertThat(file.exists("spikes")).as("a second copy").isFalse();
+    }
   }
 
   @ParameterizedTest
