@@ -28,8 +28,7 @@ public final class CrossValidation {
    * @param recoveries the {@link PerturbationEffect#recovery} in each fit; empty unless it is defined in all of them
    * @param agreement how well the fits agree on the effects on single units, which never makes an effect supported
    */
-  public record Effects(List<FoldEffects> groups, List<Warning> warnings, List<Estimate> recoveries, Optional<UnitAgreement> agreement) {
-  }
+  public record Effects(List<FoldEffects> groups, List<Warning> warnings, List<Estimate> recoveries, Optional<UnitAgreement> agreement) {}
 
   CrossValidation(Path directory, CrossValidationJob.Result result, int threads, Progress progress) {
     this.directory = directory;

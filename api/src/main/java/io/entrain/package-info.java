@@ -1,6 +1,6 @@
 /**
- * The Java API: {@link io.entrain.Entrain}. Its classes, and the types that they take or return, keep working in later releases. Everything
- * else in packages that are marked as internal may change at any time.
+ * The Java API: {@link io.entrain.Entrain}. A program that uses it as the manual shows keeps working, unless the changelog has an
+ * upgrade step. Packages that are marked as internal may change at any time.
  */
 @NullMarked
 package io.entrain;

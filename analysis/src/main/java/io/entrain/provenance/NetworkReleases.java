@@ -1,9 +1,9 @@
 package io.entrain.provenance;
 
 import io.entrain.files.DataFileException;
+import io.entrain.upgrade.EarlierMethods;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -14,12 +14,12 @@ public final class NetworkReleases {
 
   private static final String SEPARATOR = "+";
 
-  /** The number of networks that a warning names for each release. */
+  /** The number of networks that a message names for each release. */
   private static final int MAX_NAMES = 10;
 
   private NetworkReleases() {}
 
-  /** Such as {@code 0.6.0}, or {@code 0.6.0+0.7.0} if one release began the network and another finished it, or {@value #UNKNOWN}. */
+  /** The version, or {@value #UNKNOWN}. If one release began the network and another finished it, both are joined by a plus sign. */
   public static String of(Path network) {
     return stored(network).map(provenance -> String.join(SEPARATOR, provenance.versions())).orElse(UNKNOWN);
   }
@@ -39,19 +39,40 @@ public final class NetworkReleases {
     }
   }
 
-  /** The warning for networks whose results are compared or averaged; empty if one release has made all of them. */
-  public static Optional<String> warning(List<Path> networks) {
-    Map<String, List<Path>> groups =
-        networks.stream().collect(Collectors.groupingBy(NetworkReleases::of, TreeMap::new, Collectors.toList()));
-    if (groups.size() < 2 && groups.keySet().stream().noneMatch(release -> release.contains(SEPARATOR))) {
-      return Optional.empty();
-    }
-    String list =
-        groups.entrySet().stream().map(group -> group.getKey() + " (" + names(group.getValue()) + ")").collect(Collectors.joining(", "));
-    return Optional.of(
-        "Several releases of Entrain have made these networks: " + list + ". Their methods can differ, so the results may not be "
-            + "comparable. For results of one release, delete the directories that another one has worked on, and repeat the command "
-            + "that made them.");
+  /**
+   * Whether only today's method has made a network.
+   *
+   * @throws DataFileException if its provenance is damaged
+   */
+  public static boolean hasTodaysMethod(Path network) {
+    return ProvenanceFile.stored(network).map(Provenance::versions).orElse(List.of(UNKNOWN)).stream()
+        .allMatch(version -> version.equals(Release.version()) || EarlierMethods.isAsToday(version));
+  }
+
+  /** Whether a single release has made all of these networks, and it is known which one. */
+  static boolean haveOneKnownRelease(List<Path> networks) {
+    List<String> releases = networks.stream().map(NetworkReleases::of).distinct().toList();
+    return releases.size() == 1 && !releases.contains(UNKNOWN) && !releases.getFirst().contains(SEPARATOR);
+  }
+
+  /** Whether the results of these networks may be compared and averaged. */
+  public static boolean haveOneMethod(List<Path> networks) {
+    return networks.stream().allMatch(NetworkReleases::hasTodaysMethod) || haveOneKnownRelease(networks);
+  }
+
+  /** Says what is wrong with a stored cross-validation whose fits have several methods, and how to mend it; otherwise empty. */
+  public static Optional<String> mixture(List<Path> fits) {
+    return haveOneMethod(fits)
+        ? Optional.empty()
+        : Optional.of(
+            "Several releases of Entrain have made these fits, by different methods: " + describe(fits)
+                + ". Run 'entrain cross-validate' again: it repeats the fits of other methods, and keeps their files.");
+  }
+
+  /** The releases, each with the names of its networks. */
+  static String describe(List<Path> networks) {
+    return networks.stream().collect(Collectors.groupingBy(NetworkReleases::of, TreeMap::new, Collectors.toList())).entrySet().stream()
+        .map(group -> group.getKey() + " (" + names(group.getValue()) + ")").collect(Collectors.joining(", "));
   }
 
   private static String names(List<Path> networks) {

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a data directory was made from, and how. {@link ProvenanceFile} stores it. Directories of earlier releases know little of this, and
- * what is not known is null.
+ * What a data directory was made from, and how. {@link ProvenanceFile} stores it. What is not known is null.
  *
  * @param program name and version of the program that initialised the directory
  * @param sources null if the directory was imported, or has learned recorded rates from files that are not known
@@ -59,11 +58,10 @@ public record Provenance(
    *
    * @param afterMs as in {@link Calibration}
    * @param loopsPerTask the number of loops of each task that were planned for the training
-   * @param complete whether the targets suit only the weights after the last loop. This occurs only in fits of release 0.4.0, whose pilot
-   *     runs could be as long as the training
-   * @param rounds the number of pilot runs; null if release 0.4.0 has made them, by another method
+   * @param complete whether the targets suit only the weights after the last loop
+   * @param rounds the number of pilot runs
    */
-  public record Refinement(double afterMs, int loopsPerTask, boolean complete, @Nullable Integer rounds) {}
+  public record Refinement(double afterMs, int loopsPerTask, boolean complete, int rounds) {}
 
   /**
    * The checkpoint that later jobs use by default. This holds until the network is trained again.
@@ -83,21 +81,6 @@ public record Provenance(
   /** The provenance of a directory that neither a fit nor a sweep made. */
   public static Provenance of(@Nullable InitSources sources, @Nullable Recording recording, @Nullable Integer heldOutFold) {
     return new Provenance(null, null, sources, recording, heldOutFold, null, null, null, null, null);
-  }
-
-  /** Whether the targets were corrected for the weights after the last loop. Earlier ones may follow them better, but fire wrongly. */
-  boolean needsLastLoop() {
-    return pilotRun != null && pilotRun.complete();
-  }
-
-  /** Whether a release before 0.6.0 has initialised the network. Those calibrated by other methods, and scored with fewer trials. */
-  public boolean predatesDenoising() {
-    return program == null || program.matches("entrain 0\\.[0-5]\\..*");
-  }
-
-  /** Whether the network was calibrated by an earlier method: before 0.6.0, or as a fit of that release. */
-  public boolean predatesFrozenPilots() {
-    return predatesDenoising() || (fit != null && "entrain 0.6.0".equals(program));
   }
 
   /** The same with the version of this program, and the seed that the initialisation has used. */

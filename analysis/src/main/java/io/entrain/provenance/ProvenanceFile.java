@@ -8,8 +8,8 @@ import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
-import io.entrain.files.PortablePaths;
 import io.entrain.fit.FitSpec;
+import io.entrain.upgrade.EarlierFits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /**
  * Stores the {@link Provenance} of a data directory. Paths in the file are relative to the directory, so that it can be moved together with
  * its recording. {@value ExperimentFiles#OPTIONS} has the sources too, with absolute paths of the files outside of the directory. It helps
- * if the directory alone was moved, and is all that earlier releases stored.
+ * if the directory alone was moved, or has no provenance.
  */
 public final class ProvenanceFile {
   /** File in a data directory with the rates that a fit has estimated from the trials to be learned. */
@@ -36,9 +36,6 @@ public final class ProvenanceFile {
   private static final String FIT = "fit";
   private static final String COUPLINGS = "couplings";
   private static final String MAX_LOOPS = "max_loops";
-
-  /** Releases before 0.6.0 lack this field, and had no trial currents. */
-  private static final String VARIABILITY = "variability";
 
   private static final Path WORKING_DIRECTORY = Path.of("");
 
@@ -70,7 +67,7 @@ public final class ProvenanceFile {
     FitSpec fit = provenance.fit();
     if (fit != null) {
       json.withObjectProperty(FIT).retain("inputs", "hidden", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
-          .put(MAX_LOOPS, fit.loops()).put(VARIABILITY, fit.hasVariability());
+          .put(MAX_LOOPS, fit.loops()).put("variability", fit.hasVariability());
     }
     AtomicFile.writeText(file, ChecksummedJson.render(json));
   }
@@ -78,7 +75,7 @@ public final class ProvenanceFile {
   private static Provenance parse(ObjectNode json) {
     if (json.get(FIT) instanceof ObjectNode fit) {
       fit.put("no_couplings", !fit.path(COUPLINGS).asBoolean()).replace("loops", fit.get(MAX_LOOPS));
-      fit.remove(List.of(COUPLINGS, MAX_LOOPS)).put(VARIABILITY, fit.path(VARIABILITY).asBoolean());
+      fit.remove(List.of(COUPLINGS, MAX_LOOPS));
     }
     return Json.read(json, Provenance.class);
   }
@@ -114,18 +111,18 @@ public final class ProvenanceFile {
   public static Optional<Provenance> stored(Path directory) {
     Path file = directory.resolve(ExperimentFiles.PROVENANCE);
     try {
-      return ChecksummedJson.read(file).map(json -> parse(json.node()));
+      return ChecksummedJson.read(file).map(json -> parse(EarlierFits.provenance(json.node())));
     } catch (DamagedFileException | IllegalArgumentException e) {
       throw new DataFileException(
           file, "is damaged", "restore it, or delete it to go on without the checkpoint and the options that it has recorded", e);
     }
   }
 
-  /** Reads what is known of a directory, of whichever release. Paths are absolute. */
+  /** Reads what is known of a directory. Paths are absolute. */
   public static Provenance read(Path directory) {
     Optional<Provenance> stored = stored(directory);
     if (stored.isEmpty()) {
-      return ofEarlierRelease(directory);
+      return ofOptions(directory);
     }
     Provenance provenance = stored.get().withFiles(real(directory), located(directory));
     return provenance.sources() == null || provenance.sources().allFilesExist()
@@ -137,12 +134,12 @@ public final class ProvenanceFile {
   private static UnaryOperator<Path> located(Path directory) {
     Optional<SentDirectory> sent = SentDirectory.around(real(directory));
     return stored -> {
-      Path file = PortablePaths.locate(stored).normalize();
+      Path file = EarlierFits.file(stored).normalize();
       return sent.map(confined -> confined.confine(file)).orElse(file);
     };
   }
 
-  private static Provenance ofEarlierRelease(Path directory) {
+  private static Provenance ofOptions(Path directory) {
     Optional<InitSources> options = options(directory);
     if (options.isEmpty()) {
       return Provenance.of(Files.exists(directory.resolve(ExperimentFiles.RATES)) ? null : InitSources.GENERATED, null, null);

@@ -39,7 +39,7 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
     return new ResultInputs(weights.loop(), weights.digest(), recordingSha256, fold, trials);
   }
 
-  /** Reads the inputs of the comparison in a folder; empty if there is none, or if an earlier release has written it. */
+  /** Reads the inputs of the comparison in a folder; empty if they are not stored. */
   public static Optional<ResultInputs> ofComparison(Path folder) {
     return ChecksummedJson.read(folder.resolve(COMPARISON_FILE)).map(ResultInputs::in);
   }

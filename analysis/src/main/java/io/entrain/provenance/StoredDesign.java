@@ -6,9 +6,14 @@ import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
+import io.entrain.fit.FitSpec;
+import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.upgrade.EarlierFits;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -21,12 +26,24 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
   public static final String PLAN_FILE = "fit-plan.json";
 
   /**
-   * Reads the design of an initialised network. If it is not stored, {@link EarlierDesigns} reconstructs it.
+   * Reads the design of an initialised network. If none is stored, as after {@code init}, it is that of today's method.
    *
    * @throws DataFileException if the plan is damaged
    */
   public static StoredDesign of(StoredNetwork network) {
-    return read(network).orElseGet(() -> EarlierDesigns.of(network));
+    return read(network).orElseGet(() -> new StoredDesign(defaultDesign(network), DesignOverrides.NONE, Set.of()));
+  }
+
+  /** The weights were initialised already, so the training is the one for which the targets were made. */
+  private static FitDesign defaultDesign(StoredNetwork network) {
+    FitSpec fit = network.provenance().fit();
+    Provenance.Refinement planned = network.provenance().pilotRun();
+    int usualLoops = DesignOverrides.NONE.count(CommonSettings.LOOPS);
+    int plannedLoops = planned == null ? usualLoops : planned.loopsPerTask();
+    FitDesign.Training training =
+        new FitDesign.Training(
+            plannedLoops, fit != null && fit.loops() == null ? plannedLoops : usualLoops, planned != null && planned.complete());
+    return FitMethod.of(network.config()).design(NetworkTraits.of(network.directory(), false), DesignOverrides.NONE).with(training);
   }
 
   /** The overrides with which a network was fitted; none if it is no fit. */
@@ -34,8 +51,8 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
     return read(network).map(StoredDesign::designOverrides).orElse(DesignOverrides.NONE);
   }
 
-  /** A plan describes the network in its directory from the end of the calibration until another command initialises it. */
-  private static Optional<StoredDesign> read(StoredNetwork network) {
+  /** Empty unless a plan describes the network. It does from the end of the calibration until another command initialises it. */
+  public static Optional<StoredDesign> read(StoredNetwork network) {
     if (network.provenance().fit() == null) {
       return Optional.empty();
     }
@@ -52,7 +69,7 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
    */
   public static <T> Optional<T> readPlan(Path file, Function<JsonNode, Optional<T>> parser) {
     try {
-      return ChecksummedJson.read(file).flatMap(json -> parser.apply(json.node()));
+      return ChecksummedJson.read(file).flatMap(json -> parser.apply(EarlierFits.plan(json.node())));
     } catch (DamagedFileException | IllegalArgumentException e) {
       throw new DataFileException(file, "is damaged", "restore it, or delete it and give all options again", e);
     }

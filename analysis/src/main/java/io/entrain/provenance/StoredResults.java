@@ -8,7 +8,6 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
-import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.SpikeFormat;
@@ -16,12 +15,15 @@ import io.entrain.metrics.TestResultsFile;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredResult.State;
 import io.entrain.training.LearningCurveFile;
+import io.entrain.upgrade.EarlierFits;
+import io.entrain.upgrade.EarlierResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +66,7 @@ public final class StoredResults {
   static StoredResults in(Path directory, String parametersDigest) {
     Optional<Provenance> stored = ProvenanceFile.stored(directory);
     String recording = stored.map(Provenance::recording)
-        .map(learned -> SafeText.shellWord(PortablePaths.locate(directory.resolve(learned.file())).normalize())).orElse("RECORDING");
+        .map(learned -> SafeText.shellWord(EarlierFits.file(directory.resolve(learned.file())).normalize())).orElse("RECORDING");
     String path = directory.toString().isEmpty() ? "." : SafeText.shellWord(directory);
     return new StoredResults(directory, parametersDigest, stored, path, recording);
   }
@@ -145,7 +147,7 @@ public final class StoredResults {
     String commands = "%s, and then 'entrain compare %s %s'".formatted(testWithSpikes(), directoryWord, recordingWord);
     return find(COMPARISON).map(file -> {
       Optional<ResultInputs> inputs = ResultInputs.ofComparison(directory);
-      WeightsId weights = inputs.map(ResultInputs::weights).orElseGet(this::comparedByEarlierRelease);
+      WeightsId weights = inputs.map(ResultInputs::weights).orElseGet(this::comparedWeights);
       if (inputs.filter(this::isOfOtherRecording).isPresent()) {
         String message =
             "%s is not the score of the fit: it was computed from another file than the learned recording. To renew it, run %s.";
@@ -155,25 +157,21 @@ public final class StoredResults {
     });
   }
 
-  /** Only release 0.5.0, whose tables lack the denoised baseline, has let such a comparison replace the score of a fit. */
   private boolean isOfOtherRecording(ResultInputs inputs) {
-    return selection.isPresent() && !AttributeCsv.read(directory.resolve(COMPARISON)).has("denoised_explained")
-        && find(ProvenanceFile.FIT_SUMMARY).map(file -> JsonFields.parse(file, text(file))).filter(json -> json.has(ResultInputs.FIELD))
-            .filter(json -> !ResultInputs.in(json).recordingSha256().equals(inputs.recordingSha256())).isPresent();
+    return selection.isPresent()
+        && EarlierResults.hasLostItsScore(directory, AttributeCsv.read(directory.resolve(COMPARISON)).columns(), inputs.recordingSha256());
   }
 
-  /** Such a comparison does not name its weights. They are taken to be those that the fit has scored, or else those of the spikes. */
-  private WeightsId comparedByEarlierRelease() {
-    int loop = selection.map(Provenance.Selection::loop).or(() -> spikes().or(this::test).map(StoredResult::checkpointLoop))
-        .orElse(current.loop());
-    return new WeightsId(loop, "");
+  /** The weights of a comparison that does not name them. */
+  private WeightsId comparedWeights() {
+    IntSupplier tested = () -> spikes().or(this::test).map(StoredResult::checkpointLoop).orElse(current.loop());
+    return new WeightsId(EarlierResults.comparedLoop(directory, tested), "");
   }
 
   /** The verdict and the warnings of the last fit. */
   public Optional<StoredResult> fit() {
     return find(ProvenanceFile.FIT_SUMMARY).map(file -> {
-      JsonFields json = JsonFields.parse(file, text(file));
-      WeightsId weights = json.has(ResultInputs.FIELD) ? ResultInputs.in(json).weights() : new WeightsId(json.integer(WeightsId.LOOP), "");
+      WeightsId weights = ResultInputs.in(EarlierResults.fitSummary(JsonFields.parse(file, text(file)))).weights();
       return result(file, weights, stateOf(weights), "'entrain fit %s %s'".formatted(directoryWord, recordingWord));
     });
   }

@@ -15,6 +15,7 @@ import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.InitSources;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
@@ -49,11 +50,12 @@ final class FitMethods {
     stored = StoredDesign.of(network);
   }
 
-  /** Empty unless {@code fit} has made and scored the network, with the methods of release 0.6.0 or a later one. */
+  /** Empty unless {@code fit} has made and scored the network, by today's method, which is the only one that the clauses describe. */
   static Optional<FitMethods> of(StoredNetwork network) {
     Provenance provenance = network.provenance();
-    boolean known = provenance.fit() != null && provenance.selection() != null && !provenance.predatesDenoising()
-        && Files.exists(network.path().resolve(ProvenanceFile.FIT_SUMMARY));
+    boolean known =
+        provenance.selection() != null && StoredDesign.read(network).isPresent() && NetworkReleases.hasTodaysMethod(network.path())
+            && Files.exists(network.path().resolve(ProvenanceFile.FIT_SUMMARY));
     return known ? Optional.of(new FitMethods(network)) : Optional.empty();
   }
 
@@ -144,7 +146,6 @@ final class FitMethods {
     }).orElse("");
   }
 
-  /** Empty for comparisons of releases before 0.7.0, which did not store their bins. */
   String scoredBins() {
     return ResultInputs.binMsOfComparison(directory).map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
   }

@@ -248,7 +248,7 @@ public final class ReportData {
       rate.add(loop.loop(), loop.rateHz());
       seconds.add(loop.loop(), loop.elapsedSeconds());
       if (loop.validation() != null) {
-        explained.add(loop.loop(), loop.validation().comparableShare());
+        explained.add(loop.loop(), loop.validation().explained().mean());
       }
     }
     ObjectNode json = JsonNodeFactory.instance.objectNode();

@@ -65,7 +65,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     json.putObject("means").<ObjectNode>set("explained", mean(FoldScore::explained)).<ObjectNode>set("baseline", mean(FoldScore::baseline))
         .<ObjectNode>set("denoised_baseline", mean(FoldScore::denoisedBaseline))
         .set("difference", mean(score -> score.explained() - score.denoisedBaseline()));
-    NetworkReleases.warning(scores.stream().map(FoldScore::directory).toList()).ifPresent(text -> json.put("release_warning", text));
+    NetworkReleases.mixture(scores.stream().map(FoldScore::directory).toList()).ifPresent(text -> json.put("release_warning", text));
     addGroups(json, "areas");
     addGroups(json, "sessions");
     addEffects(json);

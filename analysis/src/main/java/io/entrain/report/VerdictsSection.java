@@ -3,15 +3,17 @@ package io.entrain.report;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
-import io.entrain.checkpoint.WeightsId;
 import io.entrain.experiment.UnitNames;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.upgrade.EarlierVerdicts;
 import io.entrain.verdict.ConnectivityCheck;
 import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Verdicts on effects and on the connectivity, in the words that the commands print. */
@@ -20,7 +22,7 @@ final class VerdictsSection {
 
   /** The verdicts, and the mean rate of the neurons that are not perturbed, on average over the tasks. */
   static ObjectNode perturbation(Path verdicts, UnitNames units) {
-    AttributeTable rows = withoutOutdatedSupport(AttributeCsv.read(verdicts));
+    AttributeTable rows = read(verdicts);
     String[] names = new String[rows.rows()];
     Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
     ObjectNode json = ReportData.table(withWords(rows).with("perturbation", names));
@@ -35,23 +37,16 @@ final class VerdictsSection {
     return json;
   }
 
-  /** Tables without a digest are of release 0.4.0, which supported effects on less evidence than the same words stand for today. */
-  private static AttributeTable withoutOutdatedSupport(AttributeTable verdicts) {
-    if (verdicts.has(WeightsId.DIGEST)) {
-      return verdicts;
+  private static AttributeTable read(Path verdicts) {
+    AttributeTable table = AttributeCsv.read(verdicts);
+    List<Map<String, String>> rows = table.cellsByRow().stream().map(EarlierVerdicts::row).toList();
+    for (String column : List.of("verdict", "explanation")) {
+      table = table.with(column, rows.stream().map(row -> row.getOrDefault(column, "")).toArray(String[]::new));
     }
-    String[] kinds = new String[verdicts.rows()];
-    String[] explanations = new String[verdicts.rows()];
-    for (int row = 0; row < kinds.length; row++) {
-      boolean doubted = verdicts.textOr("verdict", row, "").equals("doubted");
-      kinds[row] = doubted ? "doubted" : "unchecked";
-      explanations[row] = (doubted ? verdicts.textOr("explanation", row, "") + "; " : "")
-          + "an earlier release judged this effect by other rules, so repeat the perturbation";
-    }
-    return verdicts.with("verdict", kinds).with("explanation", explanations);
+    return table;
   }
 
-  /** Adds the column {@code verdict_text}, and {@code explanation} if it is missing. Values of later releases stay as they are. */
+  /** Adds the column {@code verdict_text}, and {@code explanation} if it is missing. Unknown values stay as they are. */
   static AttributeTable withWords(AttributeTable rows) {
     String[] verdicts = new String[rows.rows()];
     String[] explanations = new String[rows.rows()];
@@ -66,7 +61,7 @@ final class VerdictsSection {
     return rows.with("verdict_text", verdicts).with("explanation", explanations);
   }
 
-  /** Tables of releases before 0.7.0 do not say whether perturbation trials were learned, so they cannot confirm anything. */
+  /** Perturbation trials confirm nothing if the table does not say whether they were learned. */
   private static String words(Verdict verdict, Reason reason, String learned) {
     boolean byTrials = reason == Reason.CONFIRMED || reason == Reason.SIGN_ONLY;
     return byTrials && learned.isEmpty() ? verdict.text() : verdict.text(reason, learned.equals("yes"));

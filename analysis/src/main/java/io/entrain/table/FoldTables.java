@@ -1,7 +1,5 @@
 package io.entrain.table;
 
-import io.entrain.attributes.AttributeCsv;
-import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.Directories;
@@ -10,14 +8,10 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /** The results of a cross-validation as CSV files, with a row for each fit. */
 public final class FoldTables {
@@ -41,20 +35,6 @@ public final class FoldTables {
           each.release());
     }
     return table.write(directory.resolve(SCORES));
-  }
-
-  /** The score of a fit in the table beside its directory, if that is a table of release 0.5.0, which has no denoised baseline. */
-  public static Optional<FoldScore> readEarlierScore(int fold, long seed, Path fit) {
-    Path file = fit.resolveSibling(SCORES);
-    AttributeTable table = Files.exists(file) ? AttributeCsv.read(file) : AttributeTable.ofRows(0);
-    return IntStream.range(0, table.has("denoised_baseline") ? 0 : table.rows()).filter(row -> fit.endsWith(table.text("directory", row)))
-        .mapToObj(row -> {
-          ToDoubleFunction<String> number = column -> Double.parseDouble(table.textOr(column, row, "NaN"));
-          return new FoldScore(
-              fold, seed, fit, (int) number.applyAsDouble(WeightsId.LOOP), table.text(WeightsId.DIGEST, row),
-              (int) number.applyAsDouble("trials"), number.applyAsDouble("explained"), number.applyAsDouble("error"),
-              number.applyAsDouble("baseline"), Boolean.parseBoolean(table.text("determined", row)));
-        }).findFirst();
   }
 
   /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */

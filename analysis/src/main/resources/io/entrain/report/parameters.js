@@ -36,7 +36,7 @@ const Repeat = () => {
       bit, on any machine. Run them in the data directory, in a shell such as bash. If <code>entrain.conf</code> includes other files, copy those too.</p>
       <pre>${data.recipe.join("\n")}</pre>`
     : parent ? html`<p>A sweep of <code>${parent}</code> made this network. The same sweep gives the same weights.</p>`
-    : html`<p>This directory does not record all that is needed to repeat it: it was imported, or made by an earlier release.</p>`}
+    : html`<p>This directory does not record all that is needed to repeat it, as after an import.</p>`}
     <p>Please cite Entrain, and the paper of the method: Arthur, Kim, Chen, Preibisch and Darshan (2023), <em>Frontiers in
       Neuroinformatics</em> 17:1099510, doi 10.3389/fninf.2023.1099510.</p></section>`;
 };

@@ -94,7 +94,11 @@ class OriginalRunsTest {
     run(source, "data", OriginalImport.Options.DEFAULT);
 
     RecordedTables tables =
-        RecordedTableReader.read(new TargetSource(new TargetSource.Activity.Currents(), List.of(source.resolve("utarg.jld2")), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()), 10, 40);
+        RecordedTableReader.read(
+            new TargetSource(
+                new TargetSource.Activity.Currents(), List.of(source.resolve("utarg.jld2")), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty()),
+            10, 40);
     try (Hdf5File imported = Hdf5File.open(folder.resolve("data/utarg.h5"))) {
       assertThat(tables.tables()[0]).containsExactly(imported.doubles("utarg"), within(1e-6));
     }

@@ -12,7 +12,6 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.calibration.Calibration;
@@ -36,6 +35,7 @@ import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.initialisation.TargetDivision;
 import io.entrain.job.task.CalibrationTasks;
 import io.entrain.parallel.Lazy;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredNetwork;
@@ -66,8 +66,6 @@ import org.jspecify.annotations.Nullable;
 public final class CalibrationStage {
   public static final String FOLDER = ".calibration";
   private static final String ERRORS = "pilot-errors.h5";
-  /** Marks a draft that may be calibrated session by session. Those of releases before 0.8.0 are calibrated as a whole, as they began. */
-  private static final String BY_SESSION = "by-session";
   private static final String HEADER = "# The parameters of a pilot run.\n";
 
   private final Path directory;
@@ -87,7 +85,6 @@ public final class CalibrationStage {
     storedDraft = StoredNetwork.in(draft());
   }
 
-  /** Release 0.5.0 has given the draft this name. The pilot runs of earlier releases have other names, and are not used. */
   private Path draft() {
     return directory.resolve(FOLDER).resolve("pilot-1");
   }
@@ -110,10 +107,10 @@ public final class CalibrationStage {
     return target.get().loaded().experiment();
   }
 
-  /** Whether a draft with the present parameters is stored. */
+  /** Whether a draft with the present parameters and method is stored. */
   public boolean hasDraft() {
     return ExperimentDirectory.ifInitialised(draft()).filter(stored -> stored.loaded().experiment().digest().equals(config().digest()))
-        .isPresent();
+        .isPresent() && NetworkReleases.hasTodaysMethod(draft());
   }
 
   /** Whether the draft is that of a fit with variability. */
@@ -127,9 +124,7 @@ public final class CalibrationStage {
     Provenance provenance = storedDraft.provenance();
     NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed());
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
-    FitDesign design = FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
-    FitSpec fit = provenance.fit();
-    return fit != null && fit.loops() == null ? design.withPlannedLoopsAsDefault() : design;
+    return FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
   }
 
   /** Deletes the draft and the pilot runs. */
@@ -144,7 +139,6 @@ public final class CalibrationStage {
     SourceResolver.requireSupported(Objects.requireNonNull(provenance.sources()), method);
     discard();
     Directories.create(directory.resolve(FOLDER));
-    AtomicFile.writeText(directory.resolve(FOLDER).resolve(BY_SESSION), "");
     TargetDivision division = DividedWork.ofTargets(draft().resolveSibling(DividedWork.FOLDER), reporter.context());
     try {
       return InitJob.initialise(draft(), options.with(copyParameters(draft())), division, provenance, reporter);
@@ -176,9 +170,7 @@ public final class CalibrationStage {
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
-    List<SessionGroup> groups = Files.exists(directory.resolve(FOLDER).resolve(BY_SESSION))
-        ? SessionCalibration.groups(draft, sessions.get(), design, overrides)
-        : List.of();
+    List<SessionGroup> groups = SessionCalibration.groups(draft, sessions.get(), design, overrides);
     if (!groups.isEmpty()) {
       CalibrationTasks tasks = new CalibrationTasks(
           draft().toAbsolutePath(), ExperimentIdentity.readOrCreate(draft()).toString(), planned.afterMs(), design, overrides,

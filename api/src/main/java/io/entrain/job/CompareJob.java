@@ -178,7 +178,7 @@ public final class CompareJob {
     if (PartlyObserved.lacksTimes(recording.path())) {
       reporter.warn(
           Warning.Kind.RECORDING,
-          recording + ": an earlier release did not store when its units were observed, so they count as silent in the other trials, and "
+          recording + ": does not say when its units were observed, so they count as silent in the other trials, and "
               + "their rates are too low. Convert it again, and fit in a new directory.");
     }
     Provenance provenance = network.provenance();
@@ -306,7 +306,7 @@ public final class CompareJob {
 
   /** Refuses a fold that the network is known to have learned, and warns if this cannot be known. */
   private boolean isHeldOut(Provenance provenance, int fold) {
-    OptionalInt known = LearnedRecording.heldOutFold(network, recording, reporter);
+    OptionalInt known = LearnedRecording.heldOutFold(provenance);
     LearnedRecording.requireFold(directory, known, fold);
     boolean heldOut = known.isPresent() && LearnedRecording.hasSameFolds(provenance, recording);
     if (!heldOut) {

@@ -3,11 +3,9 @@ package io.entrain.job;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigTemplate;
-import io.entrain.conversion.ConversionAdvice;
 import io.entrain.conversion.ExampleSession;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Directories;
-import io.entrain.metrics.TestResults;
 import io.entrain.provenance.Release;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,12 +32,11 @@ public final class Examples {
     return Checkpoints.store(ExperimentDirectory.open(directory)).list().stream().mapToInt(Checkpoint::loop).findFirst().orElse(0);
   }
 
-  /** Writes the synthetic recording unless the file exists. Returns whether it has areas; that of earlier releases has none. */
-  public static boolean prepareRecording(Path file) {
+  /** Writes the synthetic recording unless the file exists. */
+  public static void prepareRecording(Path file) {
     if (!Files.exists(file)) {
       writeRecording(file);
     }
-    return ConversionAdvice.session(file).neurons().has(TestResults.AREA);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.upgrade.EarlierFits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,10 +61,8 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
     return new Identifiability(scores, why);
   }
 
-  /** The field {@value #POOR_FIT} of the whole file is the one that earlier releases read and wrote. */
   void write(Path directory) {
-    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason)
-        .put(POOR_FIT, scores.stream().anyMatch(CheckpointScore::poorFit));
+    ObjectNode json = ChecksummedJson.object().put("experiment", identity(directory)).put("reason", reason);
     ArrayNode list = json.putArray("scores");
     for (CheckpointScore each : scores) {
       ObjectNode entry = list.addObject();
@@ -96,17 +95,17 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   private static List<CheckpointScore> validScores(JsonFields file, StoredResults results) {
-    return file.objects("scores").stream().map(json -> score(json, file.node().path(POOR_FIT).asBoolean()))
+    return EarlierFits.singleTrials(file).objects("scores").stream().map(Identifiability::score)
         .filter(each -> results.stateOf(each.inputs.weights()) != StoredResult.State.STALE).toList();
   }
 
-  private static CheckpointScore score(JsonFields json, boolean poorFitOfFile) {
+  private static CheckpointScore score(JsonFields json) {
     return new CheckpointScore(
-        json.has(ResultInputs.FIELD) ? ResultInputs.in(json) : new ResultInputs(json.integer("loop"), "", "", 0, 0),
+        ResultInputs.in(json),
         new SingleTrialScore(
             json.real("network"), json.real("chance"), json.real("couplings"), json.node().path(FACTORS).asDouble(Double.NaN),
             json.node().path(ERROR).asDouble(Double.NaN)),
-        json.node().path(POOR_FIT).asBoolean(poorFitOfFile));
+        json.node().path(POOR_FIT).asBoolean());
   }
 
   /** Changes with each initialisation. */

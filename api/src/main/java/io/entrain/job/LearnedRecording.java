@@ -6,9 +6,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingIdentity;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.EstimatedRatesFile;
-import io.entrain.fit.data.TrainingSet;
-import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -21,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out from its provenance which recording a network has learned, and which of its trials were held out. */
@@ -141,29 +137,13 @@ public final class LearnedRecording {
     return converted && fold.isPresent() ? fold.getAsInt() : null;
   }
 
-  /**
-   * The fold that a network has not learned, from 1; 0: none; empty if it cannot be known. Earlier releases did not record the fold of a
-   * fit. It is known all the same if the rates that were estimated without it can be computed again, bit for bit.
-   */
-  public static OptionalInt heldOutFold(StoredNetwork network, RecordingFile recording, Reporter reporter) {
-    Provenance provenance = network.provenance();
-    Optional<Path> estimated = estimatedRates(provenance);
+  /** The fold that a network has not learned, from 1; 0: none; empty if it is not known. */
+  public static OptionalInt heldOutFold(Provenance provenance) {
     Integer recorded = provenance.heldOutFold();
     if (recorded == null && provenance.program() == null && provenance.sources() != null) {
       recorded = foldOf(provenance.sources());
     }
-    Optional<Session> session = recording.sessionIfConverted();
-    if (recorded != null || estimated.isEmpty() || session.isEmpty()) {
-      return recorded == null ? OptionalInt.empty() : OptionalInt.of(recorded);
-    }
-    double binMs = network.config().time().learnEveryMs();
-    return reporter.during(
-        "finding the held-out fold",
-        () -> IntStream.concat(IntStream.rangeClosed(1, folds(session.get())), IntStream.of(0))
-            .filter(
-                fold -> EstimatedRates.of(TrainingSet.of(recording, fold, List.of())).withRowsOf(binMs)
-                    .filter(rates -> EstimatedRatesFile.contains(estimated.get(), rates)).isPresent())
-            .findFirst());
+    return recorded == null ? OptionalInt.empty() : OptionalInt.of(recorded);
   }
 
   /** Refuses a fold that is not the one that was held out. */

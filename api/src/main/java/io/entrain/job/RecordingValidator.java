@@ -22,6 +22,7 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
+import io.entrain.upgrade.EarlierRecordings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +142,8 @@ final class RecordingValidator {
       return task -> task;
     }
     return task -> {
-      int same = learned.stream().map(RecordingValidator::compact).toList().indexOf(compact(compared.get(task)));
+      int same =
+          learned.stream().map(EarlierRecordings::comparableLabel).toList().indexOf(EarlierRecordings.comparableLabel(compared.get(task)));
       if (same < 0) {
         throw new ConfigException(
             "%s: has trials with \"%s\", and the network in %s has learned %s; convert with the same `by`".formatted(
@@ -236,7 +238,8 @@ final class RecordingValidator {
       return Optional.of("it has %d tasks, and the network %d".formatted(recording.tasks(), network.tasks()));
     }
     for (int task = 0; task < Math.min(network.conditions().size(), recording.conditions().size()); task++) {
-      if (!compact(network.conditions().get(task)).equals(compact(recording.conditions().get(task)))) {
+      if (!EarlierRecordings.comparableLabel(network.conditions().get(task))
+          .equals(EarlierRecordings.comparableLabel(recording.conditions().get(task)))) {
         return Optional.of(
             "it has other tasks: number %d is \"%s\", and \"%s\" in the network".formatted(
                 task + 1, recording.conditions().get(task), network.conditions().get(task)));
@@ -252,11 +255,6 @@ final class RecordingValidator {
               text(recording.alignment().get()), text(network.alignment().get())));
     }
     return Optional.empty();
-  }
-
-  /** Releases before 0.4.0 also put spaces around an equals sign within a label. */
-  private static String compact(String condition) {
-    return condition.replace(" = ", "=");
   }
 
   private static String text(Alignment alignment) {

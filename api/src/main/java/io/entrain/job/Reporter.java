@@ -1,9 +1,7 @@
 package io.entrain.job;
 
-import io.entrain.provenance.NetworkReleases;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -56,11 +54,6 @@ public final class Reporter implements JobListener {
   public void processorsUsed(String reason) {
     warnings.add(new Warning(Warning.Kind.RUN, Backend.PROCESSORS_USED + reason));
     listener.processorsUsed(reason);
-  }
-
-  /** Warns if several releases have made these networks. Java clients of earlier releases would refuse a new kind of warning. */
-  public void warnIfReleasesDiffer(List<Path> networks) {
-    NetworkReleases.warning(networks).ifPresent(message -> warn(Warning.Kind.UNKNOWN_PROVENANCE, message));
   }
 
   @Override

@@ -38,6 +38,11 @@ public record NetworkResult(
     FAILED
   }
 
+  /** The name of its directory. */
+  public String name() {
+    return String.valueOf(directory.getFileName());
+  }
+
   /** A network that is not complete. */
   static NetworkResult incomplete(Combination combination, Path directory, State state, String reason, int loops) {
     return new NetworkResult(combination, directory, state, reason, loops, 0, Double.NaN, Double.NaN, Double.NaN, "");

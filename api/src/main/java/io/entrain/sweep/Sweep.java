@@ -3,12 +3,15 @@ package io.entrain.sweep;
 import io.entrain.config.ConfigException;
 import io.entrain.files.RunLockedException;
 import io.entrain.parallel.Parallel;
+import io.entrain.provenance.Refits;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainingForecast;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 
@@ -52,7 +55,7 @@ public final class Sweep {
   private final int allMemory;
 
   /**
-   * Plans a sweep. Creates no files.
+   * Plans a sweep. Creates only the directories that take the place of networks of another method.
    *
    * @param directory data directory with the parameters that all networks have in common
    * @throws ConfigException if a setting is invalid, or if a network was trained for longer than the others will be
@@ -62,6 +65,9 @@ public final class Sweep {
     this.folder = folder;
     this.options = options;
     this.listener = listener;
+    Map<Path, SweptNetwork> stored = new TreeMap<>();
+    combinations.stream().map(folder::network).forEach(network -> stored.put(network.directory(), network));
+    Refits.begin(List.copyOf(stored.keySet()), path -> stored.get(path).isComplete(options.loops(), options.trials()), listener::notice);
     networks = combinations.stream().map(folder::network).toList();
     networks.forEach(network -> network.requireAtMost(options.loops()));
     allMemory = Math.toIntExact(Runtime.getRuntime().maxMemory() >> 20);

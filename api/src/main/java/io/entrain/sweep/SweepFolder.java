@@ -12,12 +12,13 @@ import io.entrain.files.IoFailures;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Refits;
+import io.entrain.upgrade.EarlierParameters;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +41,6 @@ public final class SweepFolder {
   private static final GivenSettings ANY_SEED = new GivenSettings("", List.of(Setting.seed(0).line()));
   private static final String OPTION = "--set";
   private static final String SOURCES = "the source of targets, inputs and wiring";
-  private static final String EARLIER_SOURCES = "options of init";
   private static final String NO_SOURCES = "none";
 
   private final Path folder;
@@ -65,7 +65,7 @@ public final class SweepFolder {
     InitSources sources = Objects.requireNonNull(ProvenanceFile.relativeTo(directory, provenance).sources());
     parameters.add(new Parameter(SOURCES, origin(byFileNames(sources), provenance), "", Parameter.DERIVED));
     SweepFolder opened = new SweepFolder(directory, base, ParameterSnapshot.of(parameters));
-    opened.requireUnchanged(parameters, sources);
+    opened.requireUnchanged(parameters);
     return opened;
   }
 
@@ -82,27 +82,12 @@ public final class SweepFolder {
         : sources + " (recording " + recording.sha256() + ", held-out fold " + provenance.heldOutFold() + ")";
   }
 
-  /** Whether earlier releases stored this text for the same sources: the options with absolute paths, or a description by the Java API. */
-  private static boolean isEarlierForm(String stored, InitSources sources) {
-    if (!stored.startsWith("-")) {
-      List<Path> files = sources.targetFiles();
-      return files.isEmpty()
-          ? stored.equals("generated") || stored.equals(NO_SOURCES) && sources.equals(InitSources.GENERATED)
-          : files.stream().allMatch(file -> stored.contains(String.valueOf(file.getFileName())));
-    }
-    return byFileNames(InitSources.ofLines(List.of(stored.split(" (?=--)")))).equals(byFileNames(sources));
-  }
-
-  private void requireUnchanged(List<Parameter> parameters, InitSources sources) {
+  private void requireUnchanged(List<Parameter> parameters) {
     Path file = folder.resolve(COMMON);
     if (!Files.exists(file)) {
       return;
     }
-    Map<String, String> stored = new HashMap<>(read(file));
-    String earlier = stored.remove(EARLIER_SOURCES);
-    if (earlier != null) {
-      stored.put(SOURCES, isEarlierForm(earlier, sources) ? common.values().get(SOURCES) : earlier);
-    }
+    Map<String, String> stored = EarlierParameters.ofSweep(read(file), SOURCES, common.values().get(SOURCES));
     List<String> differences = new ParameterSnapshot(stored).differences(parameters);
     if (!differences.isEmpty() && hasNetworks()) {
       throw new ConfigException(
@@ -155,7 +140,7 @@ public final class SweepFolder {
   SweptNetwork network(Combination combination) {
     GivenSettings swept = combination.given(OPTION);
     GivenSettings given = base.withLongerLeadIn(swept).orElse(swept);
-    Path target = folder.resolve(combination.name());
+    Path target = Refits.newest(folder.resolve(combination.name()));
     return new SweptNetwork(combination, target, base.inCopy(given), () -> base.copyTo(target, given, HEADER, NeuronAttributes.FILE));
   }
 }

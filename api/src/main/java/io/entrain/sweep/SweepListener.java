@@ -8,6 +8,9 @@ public interface SweepListener {
   /** Called when a network is complete, has failed, or was stopped. */
   default void ended(NetworkResult result) {}
 
+  /** Called before the sweep begins, with a sentence for the user. */
+  default void notice(String text) {}
+
   /** Called between loops; true ends the sweep after a last checkpoint of each network. */
   default boolean stopRequested() {
     return false;

@@ -3,12 +3,14 @@ package io.entrain.sweep;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.provenance.NetworkReleases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -35,14 +37,13 @@ public final class SweepTable {
   public static List<Path> write(SweepFolder folder, List<NetworkResult> results) {
     Path file = folder.path().resolve(FILE);
     AttributeTable now = of(results);
-    AttributeTable all = Files.exists(file) ? joined(others(folder.path(), AttributeCsv.read(file), now), now) : now;
+    AttributeTable all = Files.exists(file) ? joined(others(folder.path(), AttributeCsv.read(file), results), now) : now;
     AttributeCsv.write(file, all.with(RELEASE, releases(folder.path(), all)));
     Path summary = folder.path().resolve(SUMMARY);
     AttributeCsv.write(summary, summary(KindSummary.of(results)));
     return List.of(file, summary);
   }
 
-  /** They are read from the networks, because rows of releases before 0.7.0 lack them. */
   private static String[] releases(Path folder, AttributeTable table) {
     return IntStream.range(0, table.rows())
         .mapToObj(
@@ -60,14 +61,14 @@ public final class SweepTable {
         .with("explained_mean", numbers.apply(KindSummary::mean))
         .with("explained_deviation", numbers.apply(KindSummary::deviation))
         .with("explained_best", numbers.apply(kind -> kind.best().map(NetworkResult::explained).orElse(Double.NaN)))
-        .with("best", texts.apply(kind -> kind.best().map(result -> result.combination().name()).orElse("")));
+        .with("best", texts.apply(kind -> kind.best().map(NetworkResult::name).orElse("")));
   }
 
   /**
    * A row for each result. A parameter has a column if it was swept; its cell is empty if the network has the value of the data directory.
    */
   static AttributeTable of(List<NetworkResult> results) {
-    AttributeTable table = column(AttributeTable.ofRows(results.size()), NETWORK, results, result -> result.combination().name());
+    AttributeTable table = column(AttributeTable.ofRows(results.size()), NETWORK, results, NetworkResult::name);
     for (Setting swept : results.getFirst().combination().settings()) {
       table = column(
           table, swept.key(), results,
@@ -88,14 +89,16 @@ public final class SweepTable {
     return table.with(name, results.stream().map(cell).toArray(String[]::new));
   }
 
-  /** The rows of other networks that still exist. */
-  private static AttributeTable others(Path folder, AttributeTable earlier, AttributeTable now) {
-    Set<String> names = IntStream.range(0, now.rows()).mapToObj(row -> now.text(NETWORK, row)).collect(Collectors.toSet());
-    return earlier.select(
-        IntStream.range(0, earlier.rows())
-            .filter(row -> !names.contains(earlier.text(NETWORK, row)))
-            .filter(row -> Files.exists(folder.resolve(earlier.text(NETWORK, row)).resolve(ConfigLoader.FILE_NAME)))
-            .toArray());
+  /** The rows of other networks that still exist, and have the method of these results. */
+  private static AttributeTable others(Path folder, AttributeTable earlier, List<NetworkResult> results) {
+    Set<Path> own = results.stream().map(NetworkResult::directory).collect(Collectors.toSet());
+    Optional<Path> example = own.stream().filter(ExperimentDirectory::isInitialised).findAny();
+    return earlier.select(IntStream.range(0, earlier.rows()).filter(row -> {
+      Path network = folder.resolve(earlier.text(NETWORK, row));
+      return !own.contains(network) && Files.exists(network.resolve(ConfigLoader.FILE_NAME))
+          && (!ExperimentDirectory.isInitialised(network)
+              || NetworkReleases.haveOneMethod(Stream.concat(Stream.of(network), example.stream()).toList()));
+    }).toArray());
   }
 
   private static AttributeTable joined(AttributeTable first, AttributeTable second) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingFile;
-import io.entrain.conversion.RecordingIdentity;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;
@@ -40,16 +39,5 @@ class LearnedRecordingTest {
     ConvertedRecording.Session session = new ConvertedRecording.Session(
         trials, trials, List.of("task"), new ConvertedRecording.Timing(0, 0.02, 10), "{\"settings\": {\"folds\": " + setting + "}}");
     assertThat(LearnedRecording.folds(session)).isEqualTo(folds);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      quoteCharacter = '"', value = {
-        "ab, 'folds': 5, true", "cd, 'folds': 5, false", "ab, 'folds': 4, false", "ab, 'smooth': 'none', true", "ab, 'new': 1, true"
-      })
-  void shouldRecogniseTheSameFilesAndSettings(String sha256, String setting, boolean same) {
-    String learned = "{'files': [{'file': 'a', 'sha256': 'ab'}], 'settings': {'folds': 5, 'smooth': 'gaussian 10 ms'}}";
-    String other = "{'files': [{'file': 'b', 'sha256': '%s'}], 'settings': {%s}}".formatted(sha256, setting);
-    assertThat(RecordingIdentity.haveSameOrigin(learned.replace('\'', '"'), other.replace('\'', '"'))).isEqualTo(same);
   }
 }

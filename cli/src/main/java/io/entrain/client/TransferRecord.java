@@ -14,7 +14,7 @@ import java.util.function.Function;
 
 /**
  * The fingerprints that the files of a local directory had on the cluster at the last transfer. They tell on which side a file has changed
- * since. Without the record, as after a transfer by an earlier release, nothing is known.
+ * since. Without the record, nothing is known.
  */
 record TransferRecord(Map<String, String> fingerprints) {
   private static final String FILE = ".transferred.json";

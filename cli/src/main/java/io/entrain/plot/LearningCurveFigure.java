@@ -69,7 +69,7 @@ public final class LearningCurveFigure {
     if (validated) {
       panels.add(new PanelGrid.Panel(null, "correlation in tests", validation(curve, loops)));
     }
-    if (curve.stream().anyMatch(loop -> loop.validation() != null && !Double.isNaN(loop.validation().comparableShare()))) {
+    if (curve.stream().anyMatch(loop -> loop.validation() != null && !Double.isNaN(loop.validation().explained().mean()))) {
       panels.add(new PanelGrid.Panel(null, "explained variance", explained(curve, loops)));
     }
     String correlation = validated ? "correlation in training" : "correlation";
@@ -106,7 +106,7 @@ public final class LearningCurveFigure {
     double[] ends = {loops.range().getLowerBound(), loops.range().getUpperBound()};
     return new CurvePlot()
         .line(CEILING, ends, new double[] {1, 1}, Theme.DASHED_LINE, Theme.BLACK)
-        .dottedLine(MEAN_OF_TRIALS, x, values(validated, Validation::comparableShare), Theme.LINE, Theme.BLACK)
+        .dottedLine(MEAN_OF_TRIALS, x, values(validated, validation -> validation.explained().mean()), Theme.LINE, Theme.BLACK)
         .finishAbove(LEAST_EXPLAINED, loops, MAX_TICKS);
   }
 

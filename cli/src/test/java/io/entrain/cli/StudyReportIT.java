@@ -102,12 +102,11 @@ class StudyReportIT {
   @Test
   void shouldLeadWithTheDisagreementOfFoldsAndWithTheirReleases() throws IOException, InterruptedException {
     Path copy = copyOfStudy("disputed");
+    CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2);
     Path earlier = copy.resolve("fold1-seed1");
     ProvenanceFile.replace(Json.read(Json.of(ProvenanceFile.read(earlier)).put("program", "entrain 0.6.0"), Provenance.class), earlier);
-    assertThat(CommandRun.succeed("cross-validate", copy, folder.resolve("session.h5"))).contains("Several releases", "0.6.0");
-    assertThat(CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2)).contains("Several releases");
+    assertThat(CommandRun.of("perturb", copy, "--silence", "area == 'A'", "-n", 2).err()).contains("Several releases", "0.6.0");
     Path effects = copy.resolve("perturbations").resolve(Directories.names(copy.resolve("perturbations")).getFirst());
-    assertThat(effects).content().contains(",release", ",0.6.0");
     Files.writeString(effects, Files.readString(effects).replaceFirst("doubted,\\w+", "supported,directed_influence"));
     try (Browser page = report(copy)) {
       assertThat(text(page, "releases")).contains("0.6.0 (fold1-seed1)", Release.version() + " (fold2-seed1)");

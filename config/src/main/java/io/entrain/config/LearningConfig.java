@@ -17,5 +17,4 @@ public record LearningConfig(
     GuidanceConfig guidance,
     BoundsConfig bounds,
     boolean noiseInError,
-    FeedForwardFiring feedForwardFiring) {
-}
+    FeedForwardFiring feedForwardFiring) {}

@@ -148,7 +148,7 @@ public final class JsonFields {
     return new DamagedFileException(file, DAMAGED, problem, cause);
   }
 
-  /** The fields as a JSON object, which must not be modified. */
+  /** The fields as a JSON object. Only an upgrade may modify it. */
   public ObjectNode node() {
     return node;
   }

@@ -1,6 +1,5 @@
 package io.entrain.files;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Paths that are stored or sent, and that another operating system may read. */
@@ -10,12 +9,6 @@ public final class PortablePaths {
   /** A relative path with {@code /} between its names. An absolute one means nothing elsewhere, and keeps the form of its system. */
   public static String text(Path path) {
     return isWindows(path) && path.getRoot() == null ? path.toString().replace('\\', '/') : path.toString();
-  }
-
-  /** The file that a stored path means. Releases before 0.6.0 wrote backslashes on Windows, but elsewhere they can be part of a name. */
-  public static Path locate(Path stored) {
-    String text = stored.toString();
-    return text.contains("\\") && !Files.exists(stored) ? stored.getFileSystem().getPath(text.replace('\\', '/')) : stored;
   }
 
   /** Whether the path belongs to a file system with the rules of Windows. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.entrain.upgrade.EarlierFits;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystem;
@@ -77,7 +78,7 @@ class WindowsFilesTest {
 
   @Test
   void shouldReadStoredBackslashesUnlessTheyArePartOfAName() throws IOException {
-    assertThat(PortablePaths.locate(unix.getPath("/work/fit/..\\session.h5")).normalize()).hasToString("/work/session.h5");
-    assertThat(PortablePaths.text(PortablePaths.locate(Files.createFile(unix.getPath("a\\b"))))).isEqualTo("a\\b");
+    assertThat(EarlierFits.file(unix.getPath("/work/fit/..\\session.h5")).normalize()).hasToString("/work/session.h5");
+    assertThat(PortablePaths.text(EarlierFits.file(Files.createFile(unix.getPath("a\\b"))))).isEqualTo("a\\b");
   }
 }

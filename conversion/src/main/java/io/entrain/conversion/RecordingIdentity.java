@@ -14,7 +14,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
-import io.entrain.recording.TrialEvents;
+import io.entrain.upgrade.EarlierRecordings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,13 +24,11 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether two converted files are the same recording. Each has a checksum of its activity, conditions and folds, and one of its
- * tables. Neither depends on the smoothing, or on how the sources were saved. The Python client follows the same rules.
+ * tables. Neither depends on the smoothing, or on how the sources were saved.
  */
 public final class RecordingIdentity {
   private static final String CONTENT = "content_checksum";
   private static final String TABLES = "tables_checksum";
-  /** The checksum of the mean rates, under the name of their smoothing. Fits of release 0.6.0 know their recording by it. */
-  private static final String RATES = "rates_sha256";
 
   private RecordingIdentity() {}
 
@@ -48,7 +46,7 @@ public final class RecordingIdentity {
         conversion.activityChecksum(), Math.round(1e6 * timing.startS()), Math.round(1e6 * timing.binWidthS()), timing.rows(),
         used.keys(groups), stimulations.toList());
     List<Object> tables = List.of(cells(result.neurons()), cells(used), settings.alignment(), settings.conditions());
-    provenance.putObject(RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
+    provenance.putObject(EarlierRecordings.RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
     provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));
     return conversion.withProvenance(Json.pretty(provenance));
   }
@@ -73,7 +71,7 @@ public final class RecordingIdentity {
     return content.isTextual() && content.equals(parse(other.provenance()).path(CONTENT));
   }
 
-  /** Files of earlier releases lack the checksums, and are compared by their origin. */
+  /** Files without the checksums are compared by their origin. */
   public static boolean areSame(Session one, Session other) {
     JsonNode first = parse(one.provenance());
     JsonNode second = parse(other.provenance());
@@ -82,7 +80,8 @@ public final class RecordingIdentity {
     }
     // The units have their unsmoothed mean rates, and the attributes from a table of sessions.
     return haveSameOrigin(one.provenance(), other.provenance())
-        && !(first.has(RATES) && second.has(RATES) && differentCell("neuron", one.neurons(), other.neurons()).isPresent());
+        && !(first.has(EarlierRecordings.RATES) && second.has(EarlierRecordings.RATES)
+            && differentCell("neuron", one.neurons(), other.neurons()).isPresent());
   }
 
   /** Says how the tables of a recording differ from the learned ones, if its activity or its sources are the same. */
@@ -110,22 +109,11 @@ public final class RecordingIdentity {
         .findFirst().map(column -> "the column %s of its %s is %s".formatted(column, kind, other.has(column) ? "new" : "missing"));
   }
 
-  /**
-   * Compares contents of files and settings, but not names of files. Smoothing concerns figures only, and settings that one of them lacks
-   * are from another release. The checksum of the rates shows whether the same files were read in another way.
-   */
-  public static boolean haveSameOrigin(String learned, String provenance) {
+  /** Whether two provenances name the same source files and settings. */
+  private static boolean haveSameOrigin(String learned, String provenance) {
     JsonNode first = parse(learned);
     JsonNode second = parse(provenance);
-    return first.isMissingNode() || second.isMissingNode()
-        ? learned.equals(provenance)
-        : first.at("/files").findValuesAsText("sha256").equals(second.at("/files").findValuesAsText("sha256"))
-            && agree(first.path("settings"), second.path("settings")) && agree(first.path(RATES), second.path(RATES));
-  }
-
-  private static boolean agree(JsonNode first, JsonNode second) {
-    return first.propertyStream().filter(field -> !field.getKey().equals(TrialEvents.SMOOTHING) && second.has(field.getKey()))
-        .allMatch(field -> second.get(field.getKey()).equals(field.getValue()));
+    return first.isMissingNode() || second.isMissingNode() ? learned.equals(provenance) : EarlierRecordings.haveSameOrigin(first, second);
   }
 
   private static JsonNode parse(String provenance) {

@@ -34,7 +34,7 @@ public record Ablation(
   /** They matter little if more than this fraction is left. */
   private static final double DISPENSABLE = 0.75;
 
-  /** The summaries of earlier releases have no shifts. */
+  /** A stored summary may lack the shifts. */
   public Ablation {
     shifts = List.copyOf(Objects.requireNonNullElse(shifts, List.of()));
   }

@@ -120,7 +120,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
       int fold = Math.toIntExact(file.integer("/", FOLD));
       boolean sameWeights = file.hasAttribute("/", WeightsId.LOOP)
           ? WeightsId.read(file).matches(test.weightsId())
-          : test.weightsDigest().isEmpty(); // an earlier release has written both files
+          : test.weightsDigest().isEmpty(); // neither file names its weights
       boolean current = sameWeights && file.textAttribute("/", EXPERIMENT).equals(identity(directory))
           && file.header().parametersDigest().equals(test.parametersDigest());
       return fold > 0 && current ? Optional.of(new ComparedRates(fold, rates(file, MODEL), rates(file, RECORDED))) : Optional.empty();

@@ -37,13 +37,6 @@ public record FoldScore(
         "");
   }
 
-  /** A score whose denoised baseline is not known. */
-  public FoldScore(
-      int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-      double baseline, boolean determined) {
-    this(fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, Double.NaN);
-  }
-
   /**
    * The mean over folds and its standard error. The seeds of a fold are averaged first, because they are no independent samples of the
    * recording. Values that are not known are left out.

@@ -70,7 +70,7 @@ public record SplitPsths(float[][][] modelHz, float[][][] heldOutHz, float[][][]
     return directory.resolve(FILE);
   }
 
-  /** Reads the PSTHs of these weights; empty if they were not scored on held-out trials, or by a release before 0.6.0. */
+  /** Reads the PSTHs of these weights; empty if they were not scored on held-out trials, or if the file does not have them. */
   public static Optional<SplitPsths> read(Path directory, WeightsId weights) {
     if (!Files.exists(directory.resolve(FILE))) {
       return Optional.empty();

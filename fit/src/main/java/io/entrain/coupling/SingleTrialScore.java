@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param network with the weights of the network
  * @param chance the same if the synapses come from other neurons
  * @param couplings with the couplings that were estimated from the fitted trials: about the best that can be reached
- * @param factors with shared factors alone, without any connection; NaN in scores that earlier releases have stored
+ * @param factors with shared factors alone, without any connection; NaN if it is not known
  * @param error the standard error over held-out trials of the distance to the {@link #threshold}; NaN if it is not known
  */
 public record SingleTrialScore(double network, double chance, double couplings, double factors, double error) {

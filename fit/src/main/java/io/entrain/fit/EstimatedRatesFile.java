@@ -46,11 +46,4 @@ public final class EstimatedRatesFile {
       return RateTable.of(rates.tasks(), rows, rates.neurons(), (task, row, neuron) -> psths.hz(task, row * psths.bins() / rows, neuron));
     });
   }
-
-  /** Whether a file has these rates, bit for bit, in the conditions without a stimulation. */
-  public static boolean contains(Path file, EstimatedRates rates) {
-    int controls = rates.session().undisturbedTasks();
-    RateTable stored = RateTable.ofStored(ConvertedRecording.rates(file).stream().limit(controls).toList(), rates.neurons());
-    return rates.targetsOfAllReleases().anyMatch(targets -> targets.firstConditions(controls).hasSameRates(stored));
-  }
 }

@@ -121,6 +121,12 @@ public final class AttributeTable implements Condition.Columns {
     return MISSING.matcher(cell).matches();
   }
 
+  /** The cells of each row, by column. */
+  public List<Map<String, String>> cellsByRow() {
+    return IntStream.range(0, rows())
+        .mapToObj(row -> columns().stream().collect(Collectors.toUnmodifiableMap(column -> column, column -> text(column, row)))).toList();
+  }
+
   public int rows() {
     return rows;
   }

@@ -8,7 +8,7 @@ import java.util.HexFormat;
  * Identifies the weights from which a result was computed.
  *
  * @param loop the loop of their checkpoint; 0: the untrained network
- * @param digest their digest in hexadecimal digits; empty for the untrained network, and in results of releases that did not store it
+ * @param digest their digest in hexadecimal digits; empty for the untrained network, and in results that do not store it
  */
 public record WeightsId(int loop, String digest) {
   /** The initial weights. */

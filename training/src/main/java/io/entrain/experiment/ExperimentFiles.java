@@ -443,7 +443,7 @@ public final class ExperimentFiles {
         .attribute("/", DRAWN_TASKS, drawnTasks);
   }
 
-  /** Reads {@code drawnTasks} of {@link #writeInitial}. It is 0 for files of earlier releases, which do not contain it. */
+  /** Reads {@code drawnTasks} of {@link #writeInitial}. It is 0 if the file does not contain it. */
   int drawnTasks() {
     try (Hdf5File file = open(path(INITIAL), config.digest())) {
       return drawnTasks(file);

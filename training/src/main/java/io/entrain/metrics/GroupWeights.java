@@ -58,7 +58,7 @@ public record GroupWeights(List<String> groups, double[][] positive, double[][] 
     writer.texts(GROUPS, groups).array(POSITIVE, positive).array(NEGATIVE, negative);
   }
 
-  /** Empty if the file does not have them, like those of earlier releases. */
+  /** Empty if the file does not have them. */
   static Optional<GroupWeights> read(Hdf5File file) {
     if (!file.exists(GROUPS)) {
       return Optional.empty();

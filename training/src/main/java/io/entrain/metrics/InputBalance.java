@@ -91,7 +91,7 @@ public record InputBalance(double[] excitation, double[] inhibition) {
     }
   }
 
-  /** The balance in each task; empty if the file does not have it, like recordings and files of earlier releases. */
+  /** The balance in each task; empty if the file does not have it, like recordings. */
   public static List<InputBalance> read(Hdf5File file) {
     if (!file.exists(EXCITATION)) {
       return List.of();

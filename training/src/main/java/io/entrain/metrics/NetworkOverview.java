@@ -16,7 +16,7 @@ public record NetworkOverview(
 
   private static final SmoothingKernel DEFAULT_SMOOTHING = new SmoothingKernel(SmoothingKernel.Shape.BOX, 0.05);
 
-  /** Nothing is known, as for files of earlier releases. */
+  /** Nothing is known. */
   public static final NetworkOverview NONE = new NetworkOverview(new int[0], Optional.empty(), Optional.empty(), Optional.empty());
 
   /** How the recorded rates were smoothed; a short box if it is not known. */

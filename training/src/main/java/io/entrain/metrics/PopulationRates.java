@@ -20,7 +20,7 @@ public record PopulationRates(int[] neurons, float[][][] modelHz, float[][][] ta
     writer.ints(NEURONS, neurons).array(MODEL, modelHz).unit(MODEL, "Hz").array(TARGET, targetHz).unit(TARGET, "Hz");
   }
 
-  /** Empty if the file does not have them, like those of earlier releases. */
+  /** Empty if the file does not have them. */
   static Optional<PopulationRates> read(Hdf5File file) {
     if (!file.exists(NEURONS)) {
       return Optional.empty();

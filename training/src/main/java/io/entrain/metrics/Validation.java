@@ -9,13 +9,8 @@ import java.util.List;
  * @param meanOfTrials correlation of the current that is averaged over the trials
  * @param explained {@link ExplainedVariance} of the targets: {@code mean} is the share of all neurons together. NaN if there was only one
  *     trial
- * @param comparable false: an earlier release measured {@code explained} in another way, so it cannot be compared with that of later loops
  */
-public record Validation(Measure singleTrials, Measure meanOfTrials, Measure explained, boolean comparable) {
-  public Validation(Measure singleTrials, Measure meanOfTrials, Measure explained) {
-    this(singleTrials, meanOfTrials, explained, true);
-  }
-
+public record Validation(Measure singleTrials, Measure meanOfTrials, Measure explained) {
   /** Mean and quartiles of a measure over the neurons that have one; NaN if there are none. */
   public record Measure(double mean, double lowerQuartile, double median, double upperQuartile) {}
 
@@ -30,11 +25,6 @@ public record Validation(Measure singleTrials, Measure meanOfTrials, Measure exp
       return new Sums(
           singleTrials.plus(other.singleTrials), meanOfTrials.plus(other.meanOfTrials), explained.plus(other.explained));
     }
-  }
-
-  /** Explained variance of all neurons together; NaN if there was only one trial, or if it cannot be compared with that of other loops. */
-  public double comparableShare() {
-    return comparable ? explained.mean() : Double.NaN;
   }
 
   /** Summarises the measurements in all parts of the network, in any order. */

@@ -40,7 +40,7 @@ public record PartlyObserved(RecordedActivity activity, int trials, IntFunction<
     return trial -> Arrays.copyOfRange(all, 2 * trial * neurons, 2 * (trial + 1) * neurons);
   }
 
-  /** Whether a release before 0.4.0 wrote a file in which some neurons were not always observed. It does not say when they were. */
+  /** Whether a file says that some neurons were not always observed, but not when they were. */
   public static boolean lacksTimes(Path recording) {
     try (Hdf5File file = Hdf5File.open(recording)) {
       String shares = "neurons/" + TrialRates.OBSERVED;

@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * The learning curve as comma-separated values (RFC 4180). Loops and tasks count from 1. Correlation and number of NaN neurons are empty if
  * they were not measured. The digest has 16 hexadecimal digits. If there are several tasks, further columns have the last correlation of
  * each task. If any loop was validated, the last columns have the results. Reading gives exactly the numbers that were written.
- *
- * <p>Before 9c1aea20, the explained variance had another definition. Directories that were initialised before have a further column, which
- * tells the definitions apart.
  */
 final class LearningCurveCsv {
   private static final String HEADER = "loop,task,elapsed_s,rate_hz,correlation,nan_neurons,digest";
@@ -33,16 +30,9 @@ final class LearningCurveCsv {
   static final List<String> VALIDATION_COLUMNS =
       MEASURES.stream().flatMap(measure -> STATISTICS.stream().map(measure::concat)).toList();
 
-  /** Name of the column with the definition of the explained variance: {@link #EARLIER} or {@link #CURRENT}. */
-  static final String DEFINITION_COLUMN = "validation_definition";
-
-  private static final int EARLIER = 1;
-  private static final int CURRENT = 2;
-
   /** Columns for the validation that a table has. */
   enum ValidationColumns {
-    NONE(List.of()), RESULTS(VALIDATION_COLUMNS), RESULTS_AND_DEFINITION(
-        Stream.concat(VALIDATION_COLUMNS.stream(), Stream.of(DEFINITION_COLUMN)).toList());
+    NONE(List.of()), RESULTS(VALIDATION_COLUMNS);
 
     private final List<String> names;
 
@@ -51,9 +41,7 @@ final class LearningCurveCsv {
     }
 
     private static ValidationColumns of(String header) {
-      return header.endsWith(DEFINITION_COLUMN)
-          ? RESULTS_AND_DEFINITION
-          : header.endsWith(VALIDATION_COLUMNS.getLast()) ? RESULTS : NONE;
+      return header.endsWith(VALIDATION_COLUMNS.getLast()) ? RESULTS : NONE;
     }
   }
 
@@ -61,15 +49,12 @@ final class LearningCurveCsv {
   /** Number of columns with the correlation of a task. */
   private final int taskColumns;
   private final ValidationColumns validation;
-  /** Definition of the explained variance in loops for which the table does not say it. */
-  private final int definition;
   private final List<LoopSummary> loops = new ArrayList<>();
 
-  private LearningCurveCsv(Path file, int taskColumns, ValidationColumns validation, int definition) {
+  private LearningCurveCsv(Path file, int taskColumns, ValidationColumns validation) {
     this.file = file;
     this.taskColumns = taskColumns;
     this.validation = validation;
-    this.definition = definition;
   }
 
   /** The whole table. {@code tasks}: number of tasks. */
@@ -88,11 +73,6 @@ final class LearningCurveCsv {
     return header.toString();
   }
 
-  /** Which definition the explained variance of a loop has. */
-  static int definition(LoopSummary loop) {
-    return loop.validation() == null || loop.validation().comparable() ? CURRENT : EARLIER;
-  }
-
   /** The results of the validation of a loop, in the order of the columns; NaN if it was not validated. */
   static double[] numbers(@Nullable Validation validation) {
     if (validation == null) {
@@ -104,14 +84,13 @@ final class LearningCurveCsv {
   }
 
   /** {@code numbers}: the columns for the validation. */
-  private @Nullable Validation validation(double[] numbers) {
-    if (Arrays.stream(numbers).limit(VALIDATION_COLUMNS.size()).allMatch(Double::isNaN)) {
+  private static @Nullable Validation validation(double[] numbers) {
+    if (Arrays.stream(numbers).allMatch(Double::isNaN)) {
       return null;
     }
     Validation.Measure[] measures = new Validation.Measure[MEASURES.size()];
     Arrays.setAll(measures, i -> new Validation.Measure(numbers[4 * i], numbers[4 * i + 1], numbers[4 * i + 2], numbers[4 * i + 3]));
-    double ofLoop = validation == ValidationColumns.RESULTS_AND_DEFINITION ? numbers[numbers.length - 1] : definition;
-    return new Validation(measures[0], measures[1], measures[2], ofLoop == CURRENT);
+    return new Validation(measures[0], measures[1], measures[2]);
   }
 
   static String line(LoopSummary summary, int tasks, ValidationColumns validation) {
@@ -128,27 +107,21 @@ final class LearningCurveCsv {
     for (double number : validation == ValidationColumns.NONE ? new double[0] : numbers(summary.validation())) {
       line.append(',').append(Double.isNaN(number) ? "" : number);
     }
-    if (validation == ValidationColumns.RESULTS_AND_DEFINITION) {
-      line.append(',').append(definition(summary));
-    }
     return line.append(LINE_END).toString();
   }
 
   /**
    * Reads a table. An incomplete last line, as a crash may leave it, is ignored.
    *
-   * @param earlier whether the directory was initialised when the explained variance had its earlier definition
    * @throws DataFileException if it is not a learning curve; the message names the line
    */
-  static List<LoopSummary> parse(Path file, String text, boolean earlier) {
+  static List<LoopSummary> parse(Path file, String text) {
     List<String> lines = AtomicFile.completeLines(text);
     if (lines.isEmpty()) {
       return List.of();
     }
     String header = lines.getFirst();
-    LearningCurveCsv table =
-        new LearningCurveCsv(
-            file, header.split(TASK_COLUMN, -1).length - 1, ValidationColumns.of(header), earlier ? EARLIER : CURRENT);
+    LearningCurveCsv table = new LearningCurveCsv(file, header.split(TASK_COLUMN, -1).length - 1, ValidationColumns.of(header));
     if (!header.equals(header(table.taskColumns, table.validation))) {
       throw table.damaged(1, "must be " + HEADER, null);
     }
@@ -198,7 +171,7 @@ final class LearningCurveCsv {
     return field.isEmpty() ? Double.NaN : Double.parseDouble(field);
   }
 
-  /** The correlations after the last line, for all tasks up to {@code task}. Tables of one task and of earlier releases have no others. */
+  /** The correlations after the last line, for all tasks up to {@code task}. For tables without the columns of the tasks. */
   private TaskCorrelations before(int task) {
     List<Double> last = new ArrayList<>(loops.isEmpty() ? List.of() : loops.getLast().correlations().last());
     while (last.size() <= task) {

@@ -1,8 +1,6 @@
 package io.entrain.training;
 
 import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.DerivedFiles;
@@ -14,6 +12,7 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.training.LearningCurveCsv.ValidationColumns;
+import io.entrain.upgrade.EarlierLearningCurves;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,9 +40,6 @@ public final class LearningCurveFile implements AutoCloseable {
 
   /** Takes the place of the table while another program has that open, as a spreadsheet does on Windows. */
   static final String PENDING_CSV = "learning-curve-pending.csv";
-
-  /** A parameter that exists since the explained variance has its present definition. */
-  private static final String ADDED_WITH_DEFINITION = "learning";
 
   private final Path directory;
   private final String parametersDigest;
@@ -116,8 +112,9 @@ public final class LearningCurveFile implements AutoCloseable {
   /** Writes the table anew, with the loops that are kept, and with columns for the validation if they are needed. */
   private void rewrite(int tasks, boolean validated) throws IOException {
     if (validated) {
-      validation = isEarlier(directory) ? ValidationColumns.RESULTS_AND_DEFINITION : ValidationColumns.RESULTS;
+      validation = ValidationColumns.RESULTS;
     }
+    EarlierLearningCurves.keep(directory, table(directory));
     if (csv != null) {
       csv.close();
     }
@@ -158,20 +155,10 @@ public final class LearningCurveFile implements AutoCloseable {
     Path file = table(directory);
     try {
       return Files.exists(file)
-          ? LearningCurveCsv.parse(file, Files.readString(file, StandardCharsets.ISO_8859_1), isEarlier(directory))
+          ? LearningCurveCsv.parse(file, EarlierLearningCurves.table(directory, Files.readString(file, StandardCharsets.ISO_8859_1)))
           : List.of();
     } catch (IOException e) {
       throw new DataFileException(file, "learning curve", "cannot be read: " + e.getMessage(), e);
-    }
-  }
-
-  /** Whether the directory was initialised by a release with the earlier definition of the explained variance. */
-  private static boolean isEarlier(Path directory) throws IOException {
-    Path file = directory.resolve(ParameterSnapshot.FILE_NAME);
-    try {
-      return Files.exists(file) && !ParameterSnapshot.parse(Files.readString(file)).values().containsKey(ADDED_WITH_DEFINITION);
-    } catch (ConfigException _) {
-      return false;
     }
   }
 
@@ -234,9 +221,6 @@ public final class LearningCurveFile implements AutoCloseable {
           LearningCurveCsv.VALIDATION_COLUMNS.get(column),
           loops.stream().mapToDouble(loop -> LearningCurveCsv.numbers(loop.validation())[of]).toArray());
     }
-    if (validation == ValidationColumns.RESULTS_AND_DEFINITION) {
-      writer.ints(LearningCurveCsv.DEFINITION_COLUMN, loops.stream().mapToInt(LearningCurveCsv::definition).toArray());
-    }
     derived.write(() -> writer.write(directory.resolve(HDF5)));
   }
 
@@ -244,7 +228,7 @@ public final class LearningCurveFile implements AutoCloseable {
     return csv == null && loops.stream().anyMatch(loop -> loop.validation() != null);
   }
 
-  /** The last correlation of each task after each loop. Loops that an earlier release has trained may lack some tasks. */
+  /** The last correlation of each task after each loop. NaN for a task that a loop lacks. */
   private double[][] taskCorrelations() {
     double[][] table = new double[loops.size()][loops.getLast().correlations().tasks()];
     for (int row = 0; row < table.length; row++) {

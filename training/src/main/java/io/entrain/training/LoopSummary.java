@@ -86,12 +86,12 @@ public record LoopSummary(
 
   /**
    * How good the network is without learning: the explained variance in validation trials. With {@code trials} = 1 in the run, the
-   * correlation takes its place, because one trial does not tell signal from noise. NaN if it was not measured, or in another way.
+   * correlation takes its place, because one trial does not tell signal from noise. NaN if it was not measured.
    */
   public double validatedScore(int trials) {
     if (validation == null) {
       return Double.NaN;
     }
-    return trials == 1 ? validation.singleTrials().mean() : validation.comparableShare();
+    return trials == 1 ? validation.singleTrials().mean() : validation.explained().mean();
   }
 }

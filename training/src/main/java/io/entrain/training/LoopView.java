@@ -31,7 +31,7 @@ public record LoopView(
    * @param loop the loop that they followed
    */
   public record ValidationView(int loop, Validation.Measure singleTrials, Validation.Measure meanOfTrials, ShareView explained) {
-    /** In files of earlier releases, {@code explained} is null if there was only one trial. */
+    /** A stored event may lack {@code explained}. */
     public ValidationView {
       explained = Objects.requireNonNullElse(explained, ShareView.NONE);
     }
@@ -49,7 +49,7 @@ public record LoopView(
     }
   }
 
-  /** Events in the files of earlier releases have no {@code taskCorrelations}. */
+  /** A stored event may lack {@code taskCorrelations}. */
   public LoopView {
     taskCorrelations = Objects.requireNonNullElse(taskCorrelations, List.of());
   }

@@ -30,7 +30,7 @@ public record StartingPoint(int loop, TaskCorrelations correlations, double best
    * @param loop loop of the restored checkpoint; 0: none
    * @param curve learning curve of the directory
    * @param options options of the run; they choose the measure of the best checkpoint
-   * @param tasks number of tasks. Earlier releases recorded only one correlation, which cannot be compared if there are several tasks
+   * @param tasks number of tasks. A checkpoint with another number of correlations cannot be compared
    * @param warnings receives one line for each damaged mark of the best checkpoint
    */
   public static StartingPoint after(
@@ -63,9 +63,8 @@ public record StartingPoint(int loop, TaskCorrelations correlations, double best
     return checkpoint.correlations().tasks() == tasks ? checkpoint.correlations().mean() : Double.NaN;
   }
 
-  /** The same point with the recorded score of the best checkpoint, unless an earlier release may have measured it in another way. */
+  /** The same point with the recorded score of the best checkpoint. */
   public StartingPoint withBest(double score) {
-    boolean comparable = curve.stream().map(LoopSummary::validation).allMatch(validation -> validation == null || validation.comparable());
-    return comparable ? new StartingPoint(loop, correlations, score, curve) : this;
+    return new StartingPoint(loop, correlations, score, curve);
   }
 }

@@ -66,9 +66,21 @@ final class LearningCurveFileTest {
     LoopSummary second = new LoopSummary(2, 0, 1, 5, TaskCorrelations.single(0.5), 0, 1, new Validation(measure, measure, measure));
     write(1, second);
     assertThat(LearningCurveFile.read(directory)).extracting(loop -> loop.validatedScore(4)).containsExactly(Double.NaN, 0.5);
-    try (Hdf5File file = Hdf5File.open(directory.resolve(LearningCurveFile.HDF5))) {
-      assertThat(file.ints("validation_definition")).containsExactly(1, 2);
-    }
+    assertThat(Files.readAllLines(directory.resolve("learning-curve-earlier.csv")).getLast()).endsWith(",0.5,0.25,0.5,0.75");
+  }
+
+  @Test
+  void shouldUseOnlyTheExplainedVariancesThatAreMarkedWithThePresentDefinition() throws IOException {
+    Validation.Measure measure = new Validation.Measure(0.5, 0.25, 0.5, 0.75);
+    Validation validation = new Validation(measure, measure, measure);
+    write(
+        0, new LoopSummary(1, 0, 1, 5, TaskCorrelations.single(0.5), 0, 1, validation),
+        new LoopSummary(2, 0, 1, 5, TaskCorrelations.single(0.5), 0, 1, validation));
+    Path table = directory.resolve(LearningCurveFile.CSV);
+    List<String> lines = Files.readAllLines(table);
+    Files.write(table, List.of(lines.get(0) + ",validation_definition", lines.get(1) + ",1", lines.get(2) + ",2"));
+    Files.writeString(directory.resolve("param.json"), "{ \"dt\" : \"0.1 ms\" }");
+    assertThat(LearningCurveFile.read(directory)).extracting(loop -> loop.validatedScore(4)).containsExactly(Double.NaN, 0.5);
   }
 
   @Test

@@ -47,7 +47,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   static Map<String, String> fixedOptions(FitSpec spec) {
     FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
     if (resolved.hasDefaultVariability()) {
-      resolved = resolved.withVariability(null); // fingerprints of earlier releases lack this option
+      resolved = resolved.withVariability(null); // so it does not matter whether the default is named
     }
     Map<String, String> options = new TreeMap<>();
     Json.of(resolved).remove(List.of("loops", "seed", "set")).properties().forEach(option -> {
@@ -69,7 +69,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     Provenance provenance = network.provenance();
     Inputs inputs = requireInputs(loaded.experiment());
     LearnedRecording.requireSame(network, recording);
-    OptionalInt fold = LearnedRecording.heldOutFold(network, recording, reporter);
+    OptionalInt fold = LearnedRecording.heldOutFold(provenance);
     LearnedRecording.requireFold(directory, fold, given.fold());
     FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT.withVariability(false)).withInputs(inputs);
     if (provenance.fit() != null) {

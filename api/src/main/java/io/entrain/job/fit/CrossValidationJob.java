@@ -33,6 +33,7 @@ import io.entrain.job.fit.CrossValidationPlan.Fit;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.Refits;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.table.FoldTables;
@@ -43,10 +44,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,6 +173,10 @@ public final class CrossValidationJob {
     Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
     CrossValidationPlan plan = plan(earlier, session);
     plan.write(directory);
+    Map<Path, Fit> stored = plan.fits(directory).stream().collect(Collectors.toMap(Fit::directory, fit -> fit, (a, _) -> a, TreeMap::new));
+    Refits.begin(
+        List.copyOf(stored.keySet()), path -> FoldOutcome.stored(stored.get(path), plan.spec().loops()).isPresent(),
+        notice -> reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, notice));
     reporter.report(
         new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
     plan.fits(directory).forEach(fit -> outcome(fit, plan).ifPresent(outcome -> reporter.report(new FitEnded(outcome.score()))));
@@ -177,6 +184,7 @@ public final class CrossValidationJob {
       return complete(plan);
     } catch (ConfigException e) {
       if (plan.trainedFits(directory).isEmpty()) { // otherwise a wrong option would be kept when the user leaves it out
+        plan.fits(directory).stream().map(Fit::directory).filter(fit -> !stored.containsKey(fit)).forEach(Directories::remove);
         earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
       }
       throw e;
@@ -303,7 +311,6 @@ public final class CrossValidationJob {
     List<Fit> fits = plan.fits(directory).stream().filter(outcomes::containsKey).toList();
     List<FoldOutcome> ended = fits.stream().map(outcomes::get).toList();
     List<FoldScore> scores = ended.stream().map(FoldOutcome::score).toList();
-    reporter.warnIfReleasesDiffer(fits.stream().map(Fit::directory).toList());
     CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
     long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
     if (unknown > 0) {

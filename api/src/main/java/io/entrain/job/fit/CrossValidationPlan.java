@@ -8,6 +8,7 @@ import io.entrain.files.Json;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.job.Warning;
+import io.entrain.provenance.Refits;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,15 +26,11 @@ import java.util.stream.IntStream;
  * @param spec the options of all fits, without a fold; its seed is the first one
  * @param seeds the number of consecutive seeds for each fold
  * @param recording the checksum of the recording
- * @param designOverrides those of all fits; plans of releases before 0.7.0 have none
+ * @param designOverrides those of all fits
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording, DesignOverrides designOverrides) {
   static final String FILE = "cross-validation-plan.json";
-
-  CrossValidationPlan {
-    designOverrides = Objects.requireNonNullElse(designOverrides, DesignOverrides.NONE);
-  }
 
   /** One of the fits. {@code fold}: from 1. */
   record Fit(int fold, long seed, Path directory) {}
@@ -57,7 +54,7 @@ record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording,
     return IntStream.range(0, folds * seeds).mapToObj(index -> {
       int fold = index / seeds + 1;
       long seed = first + index % seeds;
-      return new Fit(fold, seed, directory.resolve("fold" + fold + "-seed" + seed));
+      return new Fit(fold, seed, Refits.newest(directory.resolve("fold" + fold + "-seed" + seed)));
     }).toList();
   }
 

@@ -70,7 +70,7 @@ public sealed interface DirectoryIdentity {
     }
   }
 
-  /** A parameter file, and perhaps the network that was initialised with it. Fits of releases before 0.5.0 are of this kind, too. */
+  /** A parameter file, and perhaps the network that was initialised with it. A fit without a plan is of this kind, too. */
   record Network(Path directory) implements DirectoryIdentity {}
 
   /** A parameter file with the variants of a sweep. */

@@ -77,12 +77,12 @@ record FitEvaluation(
     return scored;
   }
 
-  /** Releases before 0.8.0 learned all stimulations of a recording with a rare condition or without single trials. */
+  /** The stored network may have learned a stimulation that its options say to predict. */
   private void warnIfLearned(List<String> toPredict) {
     ExperimentFiles.stimulations(directory.path()).stream().filter(Stimulation::learned).map(Stimulation::name).distinct()
         .filter(toPredict::contains).forEach(
             name -> reporter.warn(
-                "`predict` " + SafeText.printableWords(name) + ": an earlier release has let this network learn the stimulation all the "
+                "`predict` " + SafeText.printableWords(name) + ": this network has learned the stimulation all the "
                     + "same, so its effect is no prediction; fit again in a new directory"));
   }
 

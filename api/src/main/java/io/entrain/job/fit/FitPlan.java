@@ -1,8 +1,6 @@
 package io.entrain.job.fit;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
@@ -15,13 +13,10 @@ import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
-import io.entrain.provenance.EarlierDesigns;
 import io.entrain.provenance.Provenance;
-import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -42,14 +37,6 @@ import org.jspecify.annotations.Nullable;
 final class FitPlan {
   static final String FILE = StoredDesign.PLAN_FILE;
 
-  /** The warnings that only the estimation and the calibration give. */
-  private static final Set<Warning.Kind> OF_PREPARATION =
-      Set.of(Warning.Kind.COUPLINGS, Warning.Kind.EVENTS, Warning.Kind.SILENT_NETWORK, Warning.Kind.SYNCHRONY);
-
-  /** The part of the summary of a fit that is read here. */
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  private record Summary(List<Warning> warnings) {}
-
   /** The stages of a fit, in their order. */
   enum Stage {
     ESTIMATION, CALIBRATION, TRAINING, EVALUATION
@@ -69,12 +56,12 @@ final class FitPlan {
    *
    * @param recording checksum of the recording
    * @param parameterFile checksum of the parameter file that the fit has written; null if the user has written it
-   * @param design null until the estimation is complete. Releases before 0.7.0 stored neither this field nor the next two
+   * @param design null until the estimation is complete
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   private record Content(
       FitSpec spec, String recording, @Nullable String parameterFile, Map<Stage, Progress> stages, @Nullable FitDesign design,
-      @Nullable DesignOverrides designOverrides, @Nullable Set<CouplingOutcome> outcomes) {}
+      DesignOverrides designOverrides, Set<CouplingOutcome> outcomes) {}
 
   private final Path directory;
   private final String recording;
@@ -92,13 +79,8 @@ final class FitPlan {
     parameterFile = content.parameterFile;
     stages.putAll(content.stages);
     design = content.design;
-    overrides = Objects.requireNonNullElse(content.designOverrides, DesignOverrides.NONE);
-    outcomes.addAll(Objects.requireNonNullElseGet(content.outcomes, () -> earlierOutcomes(content)));
-  }
-
-  private static Set<CouplingOutcome> earlierOutcomes(Content content) {
-    return EarlierDesigns
-        .outcomes(content.stages.values().stream().flatMap(stage -> stage.warnings.stream()).map(Warning::message).toList());
+    overrides = content.designOverrides;
+    outcomes.addAll(content.outcomes);
   }
 
   /** Stores the plan of a fit that begins anew. {@code recording}: its checksum. */
@@ -108,23 +90,11 @@ final class FitPlan {
     return plan;
   }
 
-  /** Stores a plan for a trained network that has none, because an earlier release or another command has made it. */
+  /** Stores a plan for a trained network that has none, as after {@code init} and {@code train}. */
   static FitPlan adopt(Path directory, FitSpec spec, String recording) {
     FitPlan plan = new FitPlan(directory, new Content(spec, recording, null, Map.of(), null, DesignOverrides.NONE, Set.of()));
-    plan.record(Stage.CALIBRATION, true, Map.of(), earlierWarnings(directory));
+    plan.record(Stage.CALIBRATION, true, Map.of(), List.of());
     return plan;
-  }
-
-  /** Release 0.4.0 has kept warnings in the summary only, which may be missing or damaged. */
-  private static List<Warning> earlierWarnings(Path directory) {
-    try {
-      JsonNode json = new ObjectMapper().readTree(directory.resolve(ProvenanceFile.FIT_SUMMARY).toFile());
-      return ProvenanceFile.read(directory).fit() == null
-          ? List.of()
-          : Json.read(json, Summary.class).warnings.stream().filter(warning -> OF_PREPARATION.contains(warning.kind())).toList();
-    } catch (IOException | IllegalArgumentException _) {
-      return List.of();
-    }
   }
 
   /**
@@ -149,7 +119,7 @@ final class FitPlan {
     return overrides;
   }
 
-  /** The design; empty before the estimation, and if an earlier release or another command has made the network. */
+  /** The design; empty before the estimation, and if the fit has not made the network. */
   Optional<FitDesign> design() {
     return Optional.ofNullable(design);
   }

@@ -17,8 +17,8 @@ import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitPlan.Stage;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.ProvenanceFile;
-import io.entrain.provenance.StoredNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
   /**
    * What later stages need.
    *
-   * @param heldOutFold from 1; 0: none; empty if the directory is of an earlier release and it cannot be known
+   * @param heldOutFold from 1; 0: none; empty if it is not known
    * @param scoredFold the held-out fold; if it is not known, the one of the request
    */
   record Prepared(FitPlan plan, OptionalInt heldOutFold, int scoredFold) {}
@@ -94,7 +94,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
         .filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, recording.session()))
         .map(FitPlan::recording).orElseGet(recording::sha256);
     boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
-    FitSpec given = request.spec().over(earlierSpec(stored, checksum));
+    FitSpec given = request.spec().over(stored.map(plan -> interruptedSpec(plan, checksum)).orElse(FitSpec.DEFAULT));
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
@@ -125,18 +125,13 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     });
   }
 
-  /** The options of an interrupted fit to the same recording. Earlier releases have recorded them in the provenance only. */
-  private FitSpec earlierSpec(Optional<FitPlan> stored, String checksum) {
-    if (stored.isPresent()) {
-      if (stored.get().recording().equals(checksum)) {
-        return stored.get().spec();
-      }
-      reporter.warn(request.directory() + ": its fit was begun with another recording; it begins anew, without the earlier options");
-      return FitSpec.DEFAULT;
+  /** The options of an interrupted fit to the same recording. */
+  private FitSpec interruptedSpec(FitPlan stored, String checksum) {
+    if (stored.recording().equals(checksum)) {
+      return stored.spec();
     }
-    StoredNetwork network = StoredNetwork.in(request.directory());
-    FitSpec fit = network.provenance().fit();
-    return fit != null && LearnedRecording.isSame(network, recording) ? fit.withFold(network.provenance().heldOutFold()) : FitSpec.DEFAULT;
+    reporter.warn(request.directory() + ": its fit was begun with another recording; it begins anew, without the earlier options");
+    return FitSpec.DEFAULT;
   }
 
   /** The fold that is held out unless another one is asked for. */
@@ -144,7 +139,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     return Math.min(1, LearnedRecording.folds(recording.session()));
   }
 
-  /** Whether the stored stages still apply: the user may have edited the parameters, or initialised the directory again. */
+  /** Whether the stored stages still apply: the parameters may be edited, the directory initialised again, or the method another one. */
   private boolean isUsable(FitPlan plan) {
     if (!plan.isComplete(Stage.ESTIMATION) || !hasParameters()) {
       return false;
@@ -154,8 +149,9 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     if (!plan.isComplete(Stage.CALIBRATION)) {
       return new CalibrationStage(directory, settings, plan.overrides(), reporter).hasDraft();
     }
-    return ProvenanceFile.read(directory).fit() != null && ConfigLoader.loadForInitialisation(directory, settings).experiment().digest()
-        .equals(plan.decisions(Stage.ESTIMATION).getFirst().get(EstimationStage.PARAMETERS));
+    return ProvenanceFile.read(directory).fit() != null && NetworkReleases.hasTodaysMethod(directory)
+        && ConfigLoader.loadForInitialisation(directory, settings).experiment().digest()
+            .equals(plan.decisions(Stage.ESTIMATION).getFirst().get(EstimationStage.PARAMETERS));
   }
 
   private void calibrate(FitPlan plan, int fold) {
@@ -163,8 +159,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), plan.overrides(), reporter);
     if (!plan.isComplete(Stage.CALIBRATION)) {
       List<Warning> warnings = new ArrayList<>();
-      FitDesign design = plan.design().orElseGet(() -> stage.designOfDraft());
-      plan.setDesign(design);
+      FitDesign design = plan.design().orElseThrow();
       Optional<RecordedVariability> variability =
           design.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
       if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {

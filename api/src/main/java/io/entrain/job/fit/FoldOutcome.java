@@ -5,6 +5,7 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.AtomicFile;
+import io.entrain.files.DamagedFileException;
 import io.entrain.files.Json;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
@@ -13,6 +14,7 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.upgrade.EarlierResults;
 import io.entrain.verdict.ConnectivityCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +44,10 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
     Path directory = fit.directory();
     FoldOutcome outcome;
     try {
-      outcome = Json.readExact(Files.readString(directory.resolve(FILE)), FoldOutcome.class);
-    } catch (IOException | IllegalArgumentException _) {
+      Path file = directory.resolve(FILE);
+      String text = Files.exists(file) ? Files.readString(file) : EarlierResults.foldScore(directory).orElse("");
+      outcome = Json.readExact(text, FoldOutcome.class);
+    } catch (IOException | IllegalArgumentException | DamagedFileException _) {
       return Optional.empty(); // the fit is scored again
     }
     boolean valid = outcome.formatVersion == FORMAT_VERSION && FitPlan.read(directory).filter(plan -> plan.hasResultFor(loops)).isPresent()
@@ -59,8 +63,8 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
     return new FoldOutcome(formatVersion, other, warnings);
   }
 
-  /** Adds to a score what the other files of its fit say. The stored scores of releases before 0.7.0 lack this. */
-  static FoldScore described(FoldScore score, Path directory) {
+  /** Adds to a score what the other files of its fit say. */
+  private static FoldScore described(FoldScore score, Path directory) {
     return copy(score, directory, score.determined() || wasChecked(directory), NetworkReleases.of(directory));
   }
 

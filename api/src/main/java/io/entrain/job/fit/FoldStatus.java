@@ -1,13 +1,8 @@
 package io.entrain.job.fit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
-import io.entrain.provenance.StoredResult;
-import io.entrain.provenance.StoredResults;
 import io.entrain.report.ReportData;
-import io.entrain.table.FoldTables;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +29,7 @@ public record FoldStatus(String name, @Nullable FoldScore score) {
   }
 
   private static FoldStatus of(CrossValidationPlan.Fit fit, CrossValidationPlan plan) {
-    Optional<FoldScore> score = FoldOutcome.stored(fit, plan.spec().loops()).map(FoldOutcome::score).or(() -> ofEarlierRelease(fit));
+    Optional<FoldScore> score = FoldOutcome.stored(fit, plan.spec().loops()).map(FoldOutcome::score);
     return new FoldStatus(String.valueOf(fit.directory().getFileName()), score.orElse(null));
-  }
-
-  /** Release 0.5.0 kept the scores only in the table of the cross-validation. */
-  private static Optional<FoldScore> ofEarlierRelease(CrossValidationPlan.Fit fit) {
-    return FoldTables.readEarlierScore(fit.fold(), fit.seed(), fit.directory()).filter(
-        score -> Files.isDirectory(fit.directory()) && StoredResults.in(fit.directory())
-            .stateOf(new WeightsId(score.checkpointLoop(), score.weightsDigest())) == StoredResult.State.CURRENT)
-        .map(score -> FoldOutcome.described(score, fit.directory()));
   }
 }

@@ -17,6 +17,7 @@ import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.UnitAgreement;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
@@ -61,6 +62,9 @@ public final class PerturbFoldsJob {
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
     }
+    NetworkReleases.mixture(fits.stream().map(Fit::directory).toList()).ifPresent(reason -> {
+      throw new ConfigException(directory + ": " + reason);
+    });
     // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
     RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
@@ -75,7 +79,6 @@ public final class PerturbFoldsJob {
       };
       results.add(PerturbJob.run(in(fit.directory(), request), recording, reporter.context().with(progress)));
     }
-    reporter.warnIfReleasesDiffer(fits.stream().map(Fit::directory).toList());
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();
     List<Path> files = new ArrayList<>();

@@ -20,6 +20,7 @@ import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitDirectory;
 import io.entrain.provenance.InitSources;
+import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredDesign;
@@ -128,8 +129,6 @@ public final class SweepJob implements SweepListener {
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
     others.distribute(new Networks(sweep, folder.path(), combinations.stream().map(Combination::name).toList(), threads));
     List<NetworkResult> results = sweep.run();
-    reporter.warnIfReleasesDiffer(
-        results.stream().filter(result -> result.state() == NetworkResult.State.COMPLETE).map(NetworkResult::directory).toList());
     return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
   }
 
@@ -170,19 +169,17 @@ public final class SweepJob implements SweepListener {
     if (ownSources && original.files().keepsRecurrentWeights()) {
       options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
     }
-    Provenance.Refinement pilotRun = provenance.pilotRun();
-    if (pilotRun != null && (pilotRun.rounds() == null || (ownSources && network.provenance().predatesFrozenPilots()))) {
+    if (ownSources && LearnedRecording.estimatedRates(provenance).isPresent() && !NetworkReleases.hasTodaysMethod(directory)) {
       reporter.warn(
           Warning.Kind.UNKNOWN_PROVENANCE,
-          ("an earlier release fitted %s, and calibrated its targets by another method. New networks of the sweep learn slightly different "
-              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
-    } else if (pilotRun == null && LearnedRecording.estimatedRates(provenance).isPresent()) {
-      reporter.warn(
-          Warning.Kind.UNKNOWN_PROVENANCE,
-          ("an earlier release fitted %s, and did not record how it refined the targets. The networks of the sweep learn unrefined "
-              + "targets: compare them with each other only, or fit again in a new directory").formatted(directory));
+          directory + " was fitted by another method than the networks of the sweep, so compare these only with each other.");
     }
     return options;
+  }
+
+  @Override
+  public void notice(String text) {
+    reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, text);
   }
 
   @Override

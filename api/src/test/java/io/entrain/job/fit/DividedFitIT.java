@@ -2,7 +2,6 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
@@ -120,13 +119,9 @@ class DividedFitIT {
   }
 
   @Test
-  void shouldCalibrateTheDraftOfAnEarlierReleaseAsAWholeWithAboutTheSameScore() throws IOException {
-    assertThatThrownBy(() -> fit("earlier", failingBefore("calibrating (a)"))).isInstanceOf(CancellationException.class);
-    Files.delete(folder.resolve("earlier").resolve(CalibrationStage.FOLDER).resolve("by-session"));
-    double whole = fit("earlier", ALONE).comparison().orElseThrow().results().score().explained().value();
-    assertThat(folder.resolve("earlier").resolve(FitPlan.FILE)).content().contains("pilot_run").doesNotContain("\"sessions\"");
+  void shouldCalibrateSessionBySessionWithAGoodScore() {
     assertThat(folder.resolve("local").resolve(FitPlan.FILE)).content().contains("\"sessions\"");
-    assertThat(local.comparison().orElseThrow().results().score().explained().value()).isGreaterThan(0.8).isCloseTo(whole, within(0.05));
+    assertThat(local.comparison().orElseThrow().results().score().explained().value()).isGreaterThan(0.8);
   }
 
   @Test

@@ -36,7 +36,7 @@ public record SweepSubmission(ControlClient client, Path root, Screen screen) {
     for (NetworkResult network : networks) {
       JsonNode run = submit(relative(network.directory()), loops);
       screen.result(run);
-      table.add(network.combination().name(), run.path("id").asText(), run.path("state").asText());
+      table.add(network.name(), run.path("id").asText(), run.path("state").asText());
     }
     table.lines().forEach(screen::line);
     return networks.size() == all.size() ? ExitCode.OK : ExitCode.FAILED;

@@ -7,7 +7,6 @@ import io.entrain.cli.output.Screen;
 import io.entrain.cli.output.TestOutput;
 import io.entrain.cli.output.TrainOutput;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.conversion.ExampleSession;
 import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;
@@ -23,7 +22,6 @@ import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
 import io.entrain.provenance.InitSources;
 import io.entrain.training.TrainOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -99,10 +97,9 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
   int fitRecording(@Nullable Integer loops, String command) {
     Path session = directory.resolve("session.h5");
     Path network = directory.resolve("network");
-    boolean hasAreas = Examples.prepareRecording(session);
+    Examples.prepareRecording(session);
     screen.line("Example: a synthetic recording, " + session);
-    Long seed = Files.exists(network.resolve(ParameterSnapshot.FILE_NAME)) ? null : SEED; // earlier releases have drawn another one
-    FitJob.Request request = new FitJob.Request(network, session, FitSpec.DEFAULT.withLoops(loops).withSeed(seed));
+    FitJob.Request request = new FitJob.Request(network, session, FitSpec.DEFAULT.withLoops(loops).withSeed(SEED));
     try (FitOutput console = new FitOutput(screen, command, network, format)) {
       FitJob.Result result = FitJob.run(request, console.context(threads));
       console.print(result);
@@ -114,14 +111,12 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       screen.line("");
       String silence = console.silenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());
       String inspect = Screen.program() + " inspect MY-RECORDING";
-      if (hasAreas) {
-        screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
-        screen.line("  " + silence);
-      }
+      screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
+      screen.line("  " + silence);
       screen.line("For your own recording, begin with what Entrain reads from it:");
       screen.line("  " + inspect);
-      String origin = hasAreas ? "In this synthetic recording, area A drives area B. It has " : "This synthetic recording has ";
-      console.printBrief(result.evaluation().get(), origin, report, Optional.of(hasAreas ? silence : inspect));
+      String origin = "In this synthetic recording, area A drives area B. It has ";
+      console.printBrief(result.evaluation().get(), origin, report, Optional.of(silence));
     }
     return ExitCode.OK;
   }

@@ -6,6 +6,7 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.JobConsole;
 import io.entrain.cli.output.TextTable;
 import io.entrain.files.SafeText;
+import io.entrain.job.fit.ListedResult;
 import io.entrain.job.fit.ResultsJob;
 import io.entrain.provenance.StoredResult;
 import java.nio.file.Path;
@@ -33,15 +34,16 @@ public final class ResultsCommand extends BaseCommand {
   @Override
   public Integer call() {
     try (JobConsole console = new JobConsole(screen(outputFormat.json()))) {
-      List<StoredResult> results = ResultsJob.run(new ResultsJob.Request(directory), console.context(null)).results();
+      List<ListedResult> results = ResultsJob.run(new ResultsJob.Request(directory), console.context(null)).results();
       TextTable table = new TextTable("FILE", "LOOP", "STATE");
-      for (StoredResult result : results) {
+      for (ListedResult listed : results) {
+        StoredResult result = listed.result();
         String state = result.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         table.add(SafeText.printable(result.file().toString()), String.valueOf(result.checkpointLoop()), state);
-        console.screen.result(result);
+        console.screen.result(listed);
       }
       table.lines().forEach(console.screen::line);
-      results.stream().map(StoredResult::message).filter(message -> !message.isEmpty()).forEach(console.screen::line);
+      results.stream().map(listed -> listed.result().message()).filter(message -> !message.isEmpty()).forEach(console.screen::line);
     }
     return ExitCode.OK;
   }

@@ -82,7 +82,7 @@ final class FitBrief {
     return brief;
   }
 
-  /** Fits of release 0.5.0 have only the PSTH as their baseline. */
+  /** The PSTH is the baseline if the stored scores have no denoised one. */
   static String answer(CrossValidationJob.Result study) {
     boolean denoised = !Double.isNaN(study.denoisedBaseline().mean());
     Estimate baseline = denoised ? study.denoisedBaseline() : study.baseline();

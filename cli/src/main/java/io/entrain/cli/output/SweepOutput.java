@@ -104,7 +104,7 @@ public final class SweepOutput extends JobConsole {
     TextTable table = new TextTable("network", "state", "rate (Hz)", "correlation", "explained variance");
     for (NetworkResult result : results) {
       table.add(
-          result.combination().name(), state(result), RunText.number("%.2f", result.rateHz()), RunText.number("%.3f", result.correlation()),
+          result.name(), state(result), RunText.number("%.2f", result.rateHz()), RunText.number("%.3f", result.correlation()),
           result.reason().isEmpty() ? RunText.number("%.3f", result.explained()) : result.reason());
     }
     table.lines().forEach(screen::line);
@@ -126,11 +126,11 @@ public final class SweepOutput extends JobConsole {
 
   private void printEnd(NetworkResult result, int networks) {
     ended++;
-    String name = result.combination().name();
+    String name = result.name();
     if (initialiseOnly) {
       String what = result.state() == State.FAILED ? "could not be initialised" : "is initialised";
       screen.line("%s %s (%d of %d)".formatted(name, what, ended, networks));
-    } else if (!reused.contains(name)) {
+    } else if (!reused.contains(result.combination().name())) {
       String what = result.state() == State.COMPLETE ? "" : ": " + result.reason();
       String verb = result.state() == State.FAILED ? "has" : "is";
       screen.line("%s %s %s (%d of %d)%s".formatted(name, verb, state(result), ended, networks, what));

@@ -77,8 +77,7 @@ public sealed interface JobResult {
    */
   record Score(
       int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined,
-      @Nullable Double denoisedBaseline) {
-  }
+      @Nullable Double denoisedBaseline) {}
 
   /** Of {@code fit}. */
   record Fitted(Score score, List<Warning> warnings) implements JobResult {
@@ -142,10 +141,10 @@ public sealed interface JobResult {
       if (!failed.isEmpty()) {
         throw new ConfigException(
             "%d of the %d networks have failed; %s: %s".formatted(
-                failed.size(), result.networks().size(), failed.getFirst().combination().name(), failed.getFirst().reason()));
+                failed.size(), result.networks().size(), failed.getFirst().name(), failed.getFirst().reason()));
       }
       List<Measures> networks = result.networks().stream()
-          .map(each -> new Measures(each.combination().name(), known(each.rateHz()), known(each.correlation()), known(each.explained())))
+          .map(each -> new Measures(each.name(), known(each.rateHz()), known(each.correlation()), known(each.explained())))
           .toList();
       return Optional.of(new Swept(networks, result.warnings()));
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunEvent(
     long number, Instant time, String run, Kind kind, Cause cause, RunState state, String text, @Nullable LoopView loop) {
-  /** Events in the files of earlier releases have no cause. */
+  /** A stored event may lack its cause. */
   public RunEvent {
     cause = Objects.requireNonNullElse(cause, Cause.PROGRESS);
   }

@@ -1,6 +1,5 @@
 package io.entrain.cluster.run;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -248,8 +247,7 @@ public sealed interface Job {
    * {@code entrain perturb}.
    *
    * @param change one option with its value, such as {@code silence} with {@code 10%}; empty if there is a file of {@code perturbations}
-   * @param spikes {@code all} keeps the spikes of the perturbed trials; null: none are kept. It is then left out of JSON, because
-   *     earlier releases refuse this field
+   * @param spikes {@code all} keeps the spikes of the perturbed trials; null: none are kept
    */
   record Perturb(
       Map<String, String> change,
@@ -262,7 +260,7 @@ public sealed interface Job {
       @Nullable String recording,
       boolean noPlot,
       @Nullable String format,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String spikes) implements Job {
+      @Nullable String spikes) implements Job {
 
     /**
      * @throws ConfigException if there is not exactly one change or file, or a number is out of range

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key key under which the run is submitted
  * @param directory data directory, relative to the root, with {@code /} between names
- * @param experiment experiment in the directory when the run was submitted; null: not known, as for runs of earlier releases
+ * @param experiment experiment in the directory when the run was submitted; null: not known
  * @param options training options
  * @param nodes fixed number of nodes; 0: the run takes the free nodes
  * @param owner who submits the run; empty: the holder of the cluster's token, or not known

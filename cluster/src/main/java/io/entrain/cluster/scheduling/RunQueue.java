@@ -376,10 +376,10 @@ final class RunQueue {
     }
   }
 
-  /** The run, with its experiment assigned if it was submitted to an earlier release. */
-  RunEntry bind(RunEntry entry) {
+  /** Returns the run, after it has checked again that its directory lies below the root. */
+  RunEntry recheck(RunEntry entry) {
     roots.recheck(registry.directoryOf(entry.request()));
-    return registry.bind(entry);
+    return entry;
   }
 
   /**
@@ -411,7 +411,7 @@ final class RunQueue {
    */
   RunRecord change(RunEntry entry, RunCommand command, String why) {
     registry.requirePossible(entry, command);
-    try (SubmittedRun run = new SubmittedRun(directory(entry), bind(entry), settings.node(), settings.downed(), LOG::warn)) {
+    try (SubmittedRun run = new SubmittedRun(directory(entry), recheck(entry), settings.node(), settings.downed(), LOG::warn)) {
       run.beginEpoch();
       run.change(command, why);
       registry.recordChange(run.record());

@@ -247,7 +247,7 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
       if (queue.recordStatus(next).state().ended()) { // the candidates may be slightly old
         return;
       }
-      entry = queue.bind(next);
+      entry = queue.recheck(next);
       data = queue.directory(entry);
       behavior = queue.supervisor(entry, directory.narrow(), event -> self.tell(new FromSupervisor(id, event)));
     } catch (RuntimeException e) {

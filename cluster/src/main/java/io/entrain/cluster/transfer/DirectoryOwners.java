@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who owns the directories of the root, and which one a name means. What a person sends or creates lies in the folder {@code @NAME}, and
  * that person need not write this. Directories of the cluster's token lie in the root itself, with a mark; people reach them as
- * {@code @/DIRECTORY}. All others, such as those of earlier releases, have no owner. Does blocking I/O. Thread-safe.
+ * {@code @/DIRECTORY}. All others have no owner. Does blocking I/O. Thread-safe.
  */
 public final class DirectoryOwners {
   private static final String PERSONAL = SentDirectory.PERSONAL;

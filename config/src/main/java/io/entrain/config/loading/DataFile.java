@@ -3,6 +3,7 @@ package io.entrain.config.loading;
 import io.entrain.config.expression.ValueException;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.Sha256;
+import io.entrain.upgrade.EarlierParameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -57,13 +58,11 @@ record DataFile(Path path, String shown, String fingerprint) {
     }
   }
 
-  /** Releases before 0.6.0 recorded backslashes on Windows. Such a directory keeps them, because they are part of its digest. */
+  /** An initialised directory keeps the name that it has stored, because that is a part of its digest. */
   private static String relativeName(Path directory, Path path) {
-    String name = PortablePaths.text(directory.relativize(path));
-    String earlier = name.replace('/', '\\');
-    boolean recorded = !earlier.equals(name) && ParameterSnapshot.in(directory).stream().flatMap(each -> each.values().values().stream())
-        .anyMatch(value -> value.equals(earlier) || value.startsWith(earlier + ":/"));
-    return recorded ? earlier : name;
+    return EarlierParameters.fileName(
+        PortablePaths.text(directory.relativize(path)),
+        ParameterSnapshot.in(directory).stream().flatMap(each -> each.values().values().stream()).toList());
   }
 
   private static ValueException outside() {

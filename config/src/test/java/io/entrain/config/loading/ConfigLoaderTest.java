@@ -134,7 +134,8 @@ class ConfigLoaderTest {
     assertThat(config.population()).isEqualTo(new PopulationConfig(100, 60));
     assertThat(config.dynamics().cell()).isEqualTo(new LifConfig(2, -0.5, 1.5, 2, 12, 8));
     assertThat(config.dynamics().synapses()).isEqualTo(new SynapseConfig(2, 4, new NeuronValues.Uniform(100), 20, 0.7, 0.6, 0));
-    assertThat(config.dynamics().noise()).isEqualTo(new NoiseConfig(NoiseModel.CURRENT, new NeuronValues.Uniform(0.65), NoiseGenerator.COMPUTED));
+    assertThat(config.dynamics().noise())
+        .isEqualTo(new NoiseConfig(NoiseModel.CURRENT, new NeuronValues.Uniform(0.65), NoiseGenerator.COMPUTED));
     assertThat(config.dynamics().learning())
         .isEqualTo(
             new LearningConfig(

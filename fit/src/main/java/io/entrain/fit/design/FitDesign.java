@@ -130,11 +130,9 @@ public record FitDesign(
     return Math.min(training.plannedLoopsPerTask, settings.count(limit));
   }
 
-  /** The design for a network that was prepared for another default number of loops, as by an earlier release. */
-  public FitDesign withPlannedLoopsAsDefault() {
-    int loops = training.plannedLoopsPerTask;
-    return new FitDesign(
-        inputs, start, penalties, pilot, new Training(loops, loops, training.toLastLoop), testTrials, weakResponseFactor);
+  /** The same design with another training. */
+  public FitDesign with(Training other) {
+    return new FitDesign(inputs, start, penalties, pilot, other, testTrials, weakResponseFactor);
   }
 
   /** The same design for a network whose couplings are all 0, so that it keeps only the weights from stimulated neurons. */

@@ -45,8 +45,6 @@ public final class EstimatedRates implements RatesToLearn {
   /** Neurons follow a change of their current about this much later. Their noise keeps some of them near the threshold. */
   private static final double RESPONSE_DELAY_MS = 2.5;
 
-  private static final double DELAY_OF_EARLIER_RELEASES_MS = 5;
-
   /** The time step of generated networks, of which a row must be a multiple. */
   private static final double STEP_MS = 0.1;
 
@@ -290,13 +288,6 @@ public final class EstimatedRates implements RatesToLearn {
    */
   public Optional<RateTable> targets() {
     return ratesHz(DenoisedRates::responses, afterMs());
-  }
-
-  /** The {@link #targets} as each release has computed them. Before 0.6.0, they were those of the Wiener filter alone. */
-  public Stream<RateTable> targetsOfAllReleases() {
-    return Stream.<Function<DenoisedRates, ResponseEstimate>>of(DenoisedRates::filtered, DenoisedRates::responses).flatMap(
-        estimate -> Stream.of(DELAY_OF_EARLIER_RELEASES_MS, RESPONSE_DELAY_MS)
-            .flatMap(delayMs -> ratesHz(estimate, rowMs() / 2 + delayMs).stream()));
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */

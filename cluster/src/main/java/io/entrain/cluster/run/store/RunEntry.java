@@ -3,11 +3,11 @@ package io.entrain.cluster.run.store;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
-import io.entrain.cluster.run.SubmitKey;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.JsonFields;
+import io.entrain.upgrade.EarlierRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -67,10 +67,6 @@ public record RunEntry(
     return new RunEntry(id, request, priority, order, submitted, lastKnown, person, tasks);
   }
 
-  RunEntry withExperiment(ExperimentIdentity experiment) {
-    return new RunEntry(id, request.withExperiment(experiment), priority, order, submitted, lastKnown, changedBy, tasks);
-  }
-
   RunEntry withLastKnown(RunRecord record) {
     return new RunEntry(id, request, priority, order, submitted, record, changedBy, tasks);
   }
@@ -104,20 +100,16 @@ public record RunEntry(
    * @throws DamagedFileException if it is damaged
    */
   static Optional<RunEntry> read(Path file) {
-    return ChecksummedJson.read(file).map(RunEntry::of);
+    return ChecksummedJson.read(file).map(EarlierRuns::entry).map(RunEntry::of);
   }
 
-  /** Entries written by earlier releases lack the fields that are optional here. */
   private static RunEntry of(JsonFields fields) {
-    RunId id = fields.read("run", RunId::new);
+    RunRecord lastKnown = RunRecordJson.get(fields);
     ExperimentIdentity experiment = fields.has("experiment") ? fields.read("experiment", ExperimentIdentity::of) : null;
     RunRequest request = new RunRequest(
-        fields.read("submit_key", SubmitKey::new), fields.text("directory"), experiment, RunRecordJson.options(fields),
-        fields.has("nodes") ? fields.integer("nodes") : 0, fields.has("owner") ? fields.text("owner") : "");
-    RunEntry entry = new RunEntry(id, request, fields.longInteger("order"), fields.instant("submitted"))
-        .withPriority(fields.has("priority") ? fields.integer("priority") : 0)
-        .withChangedBy(fields.has("changed_by") ? fields.text("changed_by") : "")
-        .withTasks(fields.has("tasks") ? new Tasks(fields.integer("tasks_done"), fields.integer("tasks")) : Tasks.NONE);
-    return fields.has("state") ? entry.withLastKnown(RunRecordJson.get(fields)) : entry;
+        lastKnown.submitKey(), fields.text("directory"), experiment, lastKnown.options(), fields.integer("nodes"), fields.text("owner"));
+    return new RunEntry(
+        lastKnown.id(), request, fields.integer("priority"), fields.longInteger("order"), fields.instant("submitted"), lastKnown,
+        fields.text("changed_by"), fields.has("tasks") ? new Tasks(fields.integer("tasks_done"), fields.integer("tasks")) : Tasks.NONE);
   }
 }

@@ -3,7 +3,6 @@ package io.entrain.cluster.run.store;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
-import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
@@ -81,12 +80,7 @@ public final class RunIndex {
     Directories.create(Directories.of(directory));
     Directories.create(directory);
     RunEntry entry = new RunEntry(RunId.create(now, random), request, nextOrder(), now).withPriority(priority);
-    // Keys are personal. Earlier releases named the files of all people after the key alone.
-    Optional<RunEntry> earlier = unlessDamaged(directory.resolve(fileName(request.key().value(), 1)))
-        .filter(before -> before.request().owner().equals(request.owner()));
-    if (earlier.isPresent()) {
-      return same(earlier.get(), request);
-    }
+    // Keys are personal.
     String key = request.owner().isEmpty() ? request.key().value() : request.owner() + " " + request.key().value();
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       Path file = directory.resolve(fileName(key, attempt));
@@ -150,11 +144,6 @@ public final class RunIndex {
    */
   public void recordTasks(RunId run, RunEntry.Tasks tasks) {
     change(run, entry -> entry.withTasks(tasks));
-  }
-
-  /** Stores the experiment of a run that was submitted to an earlier release. */
-  RunEntry bind(RunId run, ExperimentIdentity experiment) {
-    return change(run, entry -> entry.withExperiment(experiment));
   }
 
   private RunEntry change(RunId run, UnaryOperator<RunEntry> change) {

@@ -72,13 +72,8 @@ final class RunRecordJson {
 
   /** Reads the options of a run only. */
   static RunOptions options(JsonFields fields) {
-    ObjectNode json = fields.node().deepCopy();
-    if (fields.has("restore_from")) { // written by an earlier release
-      json.put("restore", fields.text("restore_from"));
-      json.put("checkpoint_seconds", fields.duration("checkpoint_every").toSeconds());
-    }
     try {
-      return RunOptions.ofJson(json);
+      return RunOptions.ofJson(fields.node().deepCopy());
     } catch (JsonProcessingException e) {
       throw fields.damage(e.getOriginalMessage(), e);
     }

@@ -8,12 +8,11 @@ import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunStateException;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
-import java.io.IOException;
+import io.entrain.upgrade.EarlierRuns;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -158,25 +157,13 @@ public final class RunRegistry {
       if (stored.isPresent()) {
         return stored.get();
       }
-      if (!entry.lastKnown().progress().hasBegun() && !wasReplacedSinceSubmission(directory, entry)) {
+      boolean replaced = entry.request().experiment() == null && EarlierRuns.hasLostItsDirectory(directory, entry.submitted());
+      if (!entry.lastKnown().progress().hasBegun() && !replaced) {
         return entry.queued();
       }
     }
     String why = loss.orElseGet(() -> directory + " has no data of the run; it was created again or emptied");
     return entry.lastKnown().lost(why, entry.lastKnown().times().changed());
-  }
-
-  /**
-   * For runs of earlier releases, which did not store the experiment. The directory cannot belong to the run if its parameters were written
-   * after the run was submitted.
-   */
-  private static boolean wasReplacedSinceSubmission(Path directory, RunEntry entry) {
-    try {
-      return entry.request().experiment() == null
-          && Files.getLastModifiedTime(directory.resolve(ConfigLoader.FILE_NAME)).toInstant().isAfter(entry.submitted());
-    } catch (IOException _) {
-      return true;
-    }
   }
 
   /**
@@ -235,17 +222,6 @@ public final class RunRegistry {
     if (!last.state().ended()) {
       unwrittenFailures.put(entry.id(), last.after(RunCommand.FAIL, reason, now));
     }
-  }
-
-  /**
-   * Assigns the experiment in the data directory to a run of an earlier release. Other runs are returned unchanged.
-   *
-   * @throws DataFileException if this cannot be written
-   */
-  public RunEntry bind(RunEntry entry) {
-    return entry.request().experiment() == null
-        ? index.bind(entry.id(), ExperimentIdentity.readOrCreate(directoryOf(entry.request())))
-        : entry;
   }
 
   /**

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
-import io.entrain.files.JsonFields;
+import io.entrain.upgrade.EarlierRuns;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
@@ -27,12 +27,8 @@ record StoredRecord(long epoch, long writeCount, RunRecord record) {
    * @throws DamagedFileException if it is damaged
    */
   static Optional<StoredRecord> read(Path file) {
-    return ChecksummedJson.read(file)
-        .map(fields -> new StoredRecord(fields.longInteger("epoch"), fields.longInteger(writeCountKey(fields)), RunRecordJson.get(fields)));
-  }
-
-  private static String writeCountKey(JsonFields fields) {
-    return fields.has("revision") ? "revision" : "writes"; // the first was written by earlier releases
+    return ChecksummedJson.read(file).map(EarlierRuns::record)
+        .map(fields -> new StoredRecord(fields.longInteger("epoch"), fields.longInteger("writes"), RunRecordJson.get(fields)));
   }
 
   String render() {

@@ -241,12 +241,6 @@ class RunRegistryTest {
     assertThat(registry.overview().runs()).containsExactly(new RunStatus(entry, entry.queued()));
     save(entry, RunCommand.START, NOON);
     assertThat(only().state()).isEqualTo(RunState.RUNNING);
-
-    RunEntry bound = registry.bind(entry);
-
-    assertThat(bound.request().experiment().isIn(root.resolve("data"))).isTrue();
-    assertThat(registry.overview().runs()).extracting(RunStatus::entry).containsExactly(bound);
-    assertThat(only().state()).isEqualTo(RunState.RUNNING);
   }
 
   @Test

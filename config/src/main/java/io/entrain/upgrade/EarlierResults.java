@@ -1,0 +1,108 @@
+package io.entrain.upgrade;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/** Upgrades the scores of fits and cross-validations that earlier releases have stored. */
+public final class EarlierResults {
+  static final String INPUTS = "inputs";
+
+  private static final String STUDY = "cross-validation.json";
+  private static final String FIT = "fit.json";
+  private static final String PROVENANCE = "provenance.json";
+  private static final String LOOP = "checkpoint_loop";
+  private static final String DENOISED = "denoised_baseline";
+
+  private EarlierResults() {}
+
+  /** The inputs of a score of which only the loop is known. */
+  static ObjectNode inputs(int loop) {
+    return JsonNodeFactory.instance.objectNode().put(LOOP, loop).put("weights_digest", "").put("recording_sha256", "").put("fold", 0)
+        .put("simulated_trials", 0);
+  }
+
+  /** Upgrades {@code fit.json}, which had no inputs before 0.5.0. Modifies the fields, and returns them. */
+  public static JsonFields fitSummary(JsonFields summary) {
+    if (!summary.has(INPUTS)) {
+      summary.node().set(INPUTS, inputs(summary.integer(LOOP)));
+    }
+    return summary;
+  }
+
+  /**
+   * The loop of the weights in a comparison without {@code comparison.json}, as before 0.5.0. It is the one that the fit has scored.
+   *
+   * @param tested gives the loop of the last test, which counts if the directory has no fit
+   */
+  public static int comparedLoop(Path directory, IntSupplier tested) {
+    JsonNode selected = read(directory.resolve(PROVENANCE)).at("/selection/loop");
+    return selected.isInt() ? selected.intValue() : tested.getAsInt();
+  }
+
+  /**
+   * Whether a comparison with another recording has replaced the score of a fit. Only 0.5.0 has let that happen, whose tables lack the
+   * denoised baseline.
+   *
+   * @param columns those of the table of the comparison
+   * @param recording the checksum of the recording with which it was made
+   */
+  public static boolean hasLostItsScore(Path directory, List<String> columns, String recording) {
+    JsonNode learned = read(directory.resolve(FIT)).at("/inputs/recording_sha256");
+    return !columns.contains("denoised_explained") && learned.isTextual() && !learned.textValue().equals(recording);
+  }
+
+  /** The summary of a cross-validation in today's form; empty if the directory has none, or if the stored one needs no upgrade. */
+  public static Optional<ObjectNode> studySummary(Path study) {
+    ObjectNode stored = read(study.resolve(STUDY));
+    ObjectNode summary = stored.deepCopy();
+    for (JsonNode each : summary.path("fits")) {
+      if (each instanceof ObjectNode score && !score.has("release")) { // before 0.7.0
+        Path fit = study.resolve(directoryName(score));
+        score.putIfAbsent(DENOISED, score.nullNode());
+        score.put("checked", score.path("determined").asBoolean() || read(fit.resolve(FIT)).hasNonNull("single_trials"));
+        score.put("release", read(fit.resolve(PROVENANCE)).path("program").asText("unknown").replace("entrain ", ""));
+      }
+    }
+    if (summary.has("fits") && !summary.has(DENOISED)) { // 0.5.0
+      List.of(DENOISED, "denoised_difference").forEach(name -> summary.putObject(name).putNull("mean").putNull("error"));
+    }
+    return summary.equals(stored) ? Optional.empty() : Optional.of(summary);
+  }
+
+  /** The text of {@code fold-score.json} for a fit of 0.5.0, which kept scores only in the summary of the cross-validation. */
+  public static Optional<String> foldScore(Path fit) {
+    ObjectNode summary = read(fit.resolveSibling(STUDY));
+    if (summary.has(DENOISED)) {
+      return Optional.empty();
+    }
+    return summary.path("fits").valueStream().filter(score -> fit.endsWith(directoryName(score))).findFirst().map(stored -> {
+      ObjectNode outcome = summary.objectNode().put("format_version", 1);
+      ObjectNode score = outcome.putObject("score").put(DENOISED, "NaN");
+      stored.forEachEntry((name, value) -> score.set(name, value.isNull() ? score.textNode("NaN") : value));
+      outcome.putArray("warnings");
+      return outcome.toString();
+    });
+  }
+
+  private static String directoryName(JsonNode score) {
+    return "fold" + score.path("fold").asInt() + "-seed" + score.path("seed").asLong();
+  }
+
+  /** The content of a file; no fields if it does not exist. */
+  private static ObjectNode read(Path file) {
+    try {
+      return Files.exists(file) ? JsonFields.parse(file, Files.readString(file)).node() : JsonNodeFactory.instance.objectNode();
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+}
