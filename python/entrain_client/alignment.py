@@ -148,7 +148,7 @@ def recording_files(directory: Path) -> List[Path]:
 
 
 def _locate(directory: Path, stored: str) -> Path:
-    """Releases before 0.6.0 stored backslashes on Windows."""
+    """A path that was stored on Windows may have backslashes."""
     return directory / (stored if (directory / stored).exists() else stored.replace("\\", "/"))
 
 
@@ -167,28 +167,13 @@ def event_of(source: h5py.File) -> str:
 
 
 def _are_same(learned: Path, recording: Path) -> bool:
-    """Whether a recording was only converted again. The rules are those of the engine."""
+    """Whether a recording was only converted again, so that the checksums of its content and of its tables are the learned ones."""
     try:
         with h5py.File(learned, "r") as one, h5py.File(recording, "r") as other:
             first, second = origin(one), origin(other)
-            if "content_checksum" in first and "content_checksum" in second:
-                return all(first[name] == second[name] for name in ("content_checksum", "tables_checksum"))
-            if "rates_sha256" in first and "rates_sha256" in second and not _agree(one["neurons"], other["neurons"]):
-                return False
     except OSError:
         return False
-    sources = [[file.get("sha256") for file in each.get("files", [])] for each in (first, second)]
-    return bool(sources[0]) and sources[0] == sources[1] and all(
-        name == "smooth" or second.get(part, {}).get(name, value) == value
-        for part in ("settings", "rates_sha256") for name, value in first.get(part, {}).items())
-
-
-def _agree(one: h5py.Group, other: h5py.Group) -> bool:
-    """Whether two tables have the same cells in the columns that both have."""
-    def cells(column: h5py.Dataset) -> np.ndarray:
-        return read_cells(column.asstr()[:]).astype(str)
-
-    return all(np.array_equal(cells(one[name]), cells(other[name])) for name in one if name in other)
+    return all(name in first and first[name] == second.get(name) for name in ("content_checksum", "tables_checksum"))
 
 
 def fingerprint(file: Path) -> str:

@@ -79,7 +79,7 @@ class CrossValidation:
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
     ``trials``, the fractions that the network has ``explained`` (with its standard ``error``) and that the PSTH ``baseline`` and the
     ``denoised_baseline`` have, and whether the connectivity check was possible (``checked``) and passed (``determined``).
-    ``release`` is the version of Entrain that made the fit. Results that were stored before 0.7.0 lack it, and ``checked``.
+    ``release`` is the version of Entrain that made the fit.
     The attributes ``explained``, ``baseline``, ``difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
@@ -92,9 +92,8 @@ class CrossValidation:
         self.explained = _estimate(result.explained)
         self.baseline = _estimate(result.baseline)
         self.difference = _estimate(result.difference)
-        unknown = Record(mean=None, error=None)  # in results of release 0.5.0
-        self.denoised_baseline = _estimate(result.get("denoised_baseline", unknown))
-        self.denoised_difference = _estimate(result.get("denoised_difference", unknown))
+        self.denoised_baseline = _estimate(result.denoised_baseline)
+        self.denoised_difference = _estimate(result.denoised_difference)
         self.ablation: Optional[Record] = result.get("ablation")
         self.stimulations = Records(result.get("stimulations", ()))
         self.warnings = list(result.warnings)
@@ -106,7 +105,7 @@ class CrossValidation:
         if not result:
             raise EntrainError(f"{directory}: has no complete cross-validation; cross_validate() continues it")
         stored.check(Path(directory), "cross-validation.csv")
-        return cls(directory, result)
+        return cls(directory, stored.upgraded(Path(directory), "cross-validation.csv") or result)
 
     def __repr__(self) -> str:
         network, baseline, denoised = (
@@ -118,7 +117,7 @@ class CrossValidation:
 
     def _repr_html_(self) -> str:
         shown = ("fold", "seed", "explained", "error", "baseline", "denoised_baseline", "determined")
-        scores = display.table({name: self.scores[name] for name in shown if name in self.scores})
+        scores = display.table({name: self.scores[name] for name in shown})
         return display.paragraphs(*repr(self).splitlines()) + scores
 
     def to_pandas(self) -> Any:

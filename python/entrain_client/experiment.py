@@ -7,10 +7,9 @@ from typing import Any, Mapping, Optional, Union
 
 from . import alignment, command
 from .command import EntrainError
-from .data_directory import Experiment, PARAMETERS, plain_value  # noqa: F401 (programs import Experiment from here)
+from .data_directory import Experiment, PARAMETERS, plain_value
 from .recordings import FittedNetwork
 from .results import PerturbationResults
-from .tables import read_cells, read_table  # noqa: F401 (programs import them from here)
 
 _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 

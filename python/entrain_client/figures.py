@@ -171,11 +171,10 @@ def folds(scores: Record, effects: Optional[Record], ax: Any, recovery: Optional
     given = plt.subplots(1, panels, figsize=(5.5 * panels, height), layout="constrained")[1] if ax is None else ax
     figure, ((axis, *others),) = _axes(given, 1, panels, (0, 0))
     x = _beside_folds(scores)
-    denoised = np.isfinite(scores.get("denoised_baseline", np.nan)).any()
+    denoised = np.isfinite(scores.denoised_baseline).any()
     baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.baseline, "PSTH baseline")
     axis.plot(x, 100 * baseline, "_", color="black", markersize=16, label=name)
-    passed = scores.determined
-    checked = scores.get("checked", np.ones_like(passed))  # results of releases before 0.7.0 lack this column
+    passed, checked = scores.determined, scores.checked
     for chosen, face, result in ((passed, "C0", "passed"), (checked & ~passed, "white", "not passed"), (~checked, "0.8", "not possible")):
         if chosen.any():
             axis.errorbar(

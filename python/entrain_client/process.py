@@ -66,7 +66,7 @@ class EngineProcess:
 
     def _request_stop(self) -> None:
         """Creates the file that the engine watches, or else sends SIGTERM, which ends it at once on Windows."""
-        watching = not (self._folder / "pid").exists()  # engines before 0.6.0 do not take this file
+        watching = not (self._folder / "pid").exists()  # the engine takes this file when it begins to watch
         if watching:
             with suppress(OSError):
                 (self._folder / "stop").touch()

@@ -175,7 +175,7 @@ class Comparison(Tables):
     def denoised_difference_error(self) -> float:
         """Its paired standard error over the held-out trials.
 
-        It is NaN if they have too little signal, and for results of releases before 0.8.0, until :func:`compare` is run.
+        It is NaN if they have too little signal, or if the stored comparison lacks it.
         """
         return self._main_score("denoised_difference_error")
 
@@ -228,10 +228,6 @@ class FittedNetwork(Experiment):
             self._comparison_version = version
         return self._comparison
 
-    @comparison.setter
-    def comparison(self, comparison: Optional[Comparison]) -> None:
-        self._comparison, self._comparison_version = comparison, stored.version(self._ready())
-
     @property
     def verdict(self) -> Optional[Record]:
         """What limits the score, with a ``limit`` and a ``text``. None if that is not known, or if the network was trained since."""
@@ -248,7 +244,7 @@ class FittedNetwork(Experiment):
 
         It has their ``correlation``, those of the ``shuffle_control`` and of the ``factor_control``, and whether the check has ``passed``.
         To pass, the correlation must reach the ``threshold``; ``error`` is the standard error of their difference.
-        Fits before 0.7.0 lack these two, and those before 0.6.0 the factor control.
+        A value that the fit has not stored is None.
         """
         found = alignment.read_json(self.directory / "fit.json").get("single_trials") if self._state("fit.json") == "current" else None
         if not found:
@@ -277,7 +273,7 @@ class FittedNetwork(Experiment):
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"]) -> "FittedNetwork":  # noqa: A003
-        """Opens a directory that ``fit`` has made. ``verdict`` and ``warnings`` are missing if a release before 0.4.0 made it."""
+        """Opens a directory that ``fit`` has made."""
         directory = Path(directory)
         provenance = alignment.read_json(directory / "provenance.json")
         files = alignment.recording_files(directory)

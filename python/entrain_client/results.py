@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING, Any, Collection, List, Optional, Sequence, Tup
 import h5py
 import numpy as np
 
-from . import display
+from . import display, stored
 from .alignment import Alignment, read_json
 from .command import EntrainError
 from .record import Record
 from .spikes import TOLERANCE_S, Spikes
 from .tables import read_table
 from .units import Neurons
-from .verdicts import Verdicts, percent, read_tables
+from .verdicts import Verdicts, percent
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -30,7 +30,8 @@ class TestResults:
     ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (conditions,
     trials, time, M) and ``targets`` (conditions, time, M): synaptic currents in units of the threshold. ``rates_hz`` (conditions, time, M):
     recorded rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (conditions,
-    N): correlation of the current of every neuron of the network with its target, in single trials and for the mean over trials.
+    N): correlation of the current of every neuron of the network with its target, in single trials and for the mean over trials;
+    NaN if the file does not have them.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording.
@@ -46,8 +47,9 @@ class TestResults:
             self.rates_hz = source["rate"][:]
             self.recorded = source["rate"].attrs["source"] in ("recorded", b"recorded")
             self.mean_rate_hz = source["mean_rate"][:]
-            self.correlation_trial = source["correlation_trial"][:]
-            self.correlation_mean = source["correlation_mean"][:]
+            unknown = np.full((len(self.currents), 1 + self.neurons.max(initial=0)), np.nan)
+            self.correlation_trial = np.array(source.get("correlation_trial", unknown))
+            self.correlation_mean = np.array(source.get("correlation_mean", unknown))
             self.checkpoint_loop = int(source.attrs["checkpoint_loop"])
             self._offsets, self._steps = source["times/offsets"][:], source["times/values"][:]
             self._dt_ms, self._stim_off_ms = source.attrs["dt_ms"], source.attrs["stim_off_ms"]
@@ -200,7 +202,7 @@ class PerturbationResults:
             self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
             self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
             self.recovery_course_error = np.array(source.get("recovery_course_error", np.full(len(self.edges_ms) - 1, np.nan)))
-            self._has_recovery = "recovery" in source  # since release 0.7.0
+            self._has_recovery = "recovery" in source
             self.recovery_draws = np.array(source.get("recovery_draws", ()))
             jump = source.get("time_jump")
             self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
@@ -216,12 +218,12 @@ class PerturbationResults:
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
-        """Reads the results with the verdicts and warnings beside them. Releases before 0.8.0 have stored no warnings."""
-        review = read_json(file.with_suffix(".json")) or read_tables(file)
-        results = cls(str(file), review.warnings, review.effects, alignment, review.sessions)
-        if not results.verdicts and results._has_recovery:  # the first releases had neither
+        """Reads the results with the verdicts and warnings beside them."""
+        upgrades = (stored.upgraded(file.parents[1], f"perturbations/{file.stem}{ending}") for ending in ("-verdicts.csv", ".h5"))
+        review = read_json(file.with_suffix(".json")) or next(filter(None, upgrades), None)
+        if review is None:
             raise EntrainError(f"{file}: has no verdicts, because the perturbation was interrupted; repeat it")
-        return results
+        return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
 
     def spikes(self, hidden: bool = False) -> Spikes:
         """The spikes in the perturbed trials, if ``spikes="all"`` has kept them. ``hidden``: whether hidden neurons are included."""

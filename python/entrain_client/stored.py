@@ -22,6 +22,12 @@ def state(directory: Path, file: str) -> Record:
     return _listed(directory, version(directory) + verdicts).get(file, Record(state="current", message=""))
 
 
+def upgraded(directory: Path, file: str) -> Record:
+    """The JSON that belongs to a result, as the engine gives it if the stored one does not have today's form; otherwise empty."""
+    content: Record = state(directory, file).get("upgraded", Record())
+    return content
+
+
 def check(directory: Path, file: str) -> None:
     """Raises an error if a result is stale, and warns if it describes another checkpoint than the default one."""
     found = state(directory, file)
@@ -56,7 +62,7 @@ def last_comparison(directory: Path) -> Path:
         return directory
     inputs = json.loads((folder / "comparison.json").read_text(encoding="utf-8"))["inputs"]
     with h5py.File(directory / "test.h5", "r") as test:
-        digest = test.attrs.get("weights_digest", inputs["weights_digest"])  # releases before 0.5.0 stored none
+        digest = test.attrs.get("weights_digest", inputs["weights_digest"])  # the attribute is optional
     return folder if inputs["weights_digest"] == (digest.decode() if isinstance(digest, bytes) else digest) else directory
 
 

@@ -1,14 +1,10 @@
 """The verdicts on the effects of a perturbation."""
 
 import math
-from pathlib import Path
 from typing import Dict, List, Optional, Tuple
 
 from . import display
 from .record import Record, Records
-from .tables import read_table
-
-_COLUMNS = ("session", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "reason", "explanation", "learned")
 
 
 class Verdicts(Records):
@@ -33,27 +29,6 @@ class Verdicts(Records):
         return {name: [row[name] for row in rows] for name in rows[0]}, [f"[{number}] {note}" for number, note in enumerate(notes, 1)]
 
 
-def read_tables(results: Path) -> Record:
-    """The ``effects`` and ``sessions`` of a perturbation that a release before 0.8.0 has stored, as the command would print them."""
-    effects = _rows(results.with_name(f"{results.stem}-verdicts.csv"))
-    by_session = _rows(results.with_name(f"{results.stem}-sessions.csv"))
-    return Record(effects=effects, sessions=[Record(session=row.pop("session"), effect=row) for row in by_session], warnings=[])
-
-
-def _rows(file: Path) -> List[Record]:
-    table = read_table(file, whole_numbers=True) if file.is_file() else Record(group=())
-    rows = []
-    for index in range(len(table.group)):
-        row = Record((name, table[name][index].item()) for name in _COLUMNS if name in table)
-        row.update({name: str(row[name]) for name in ("session", "group") if name in row}, learned=row.get("learned") == "yes")
-        row.setdefault("explanation", row.reason.replace("_", " "))
-        # Release 0.4.0, whose tables have no digest, supported effects on less evidence than the word stands for today.
-        if "weights_digest" not in table and row.verdict == "supported":
-            row.update(verdict="unchecked", explanation="checked by an earlier release; repeat the perturbation")
-        rows.append(row)
-    return rows
-
-
 def _cells(effect: Record, note: int) -> Dict[str, str]:
     def number(name: str, style: str) -> str:
         return "-" if effect.get(name) is None else format(effect[name], style)
@@ -63,7 +38,7 @@ def _cells(effect: Record, note: int) -> Dict[str, str]:
         "rate (Hz)": number("rate_hz", ".2f"),
         "change (Hz)": number("change_hz", "+.2f"),
         "sampling noise (95 %)": f"{number('low_hz', '+.2f')} to {number('high_hz', '+.2f')}",
-        "verdict": f"{effect.get('verdict_text', effect.verdict)} [{note}]",
+        "verdict": f"{effect.verdict_text} [{note}]",
     }
 
 

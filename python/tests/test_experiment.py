@@ -14,12 +14,13 @@ from pathlib import Path
 from typing import Any, Dict, List
 from unittest import mock
 
+import h5py
 import numpy as np
 import pandas as pd
-from test_releases import STORED
 
 import entrain_client as entrain
 
+STORED = Path(__file__).resolve().parents[2] / "training/src/test/resources/releases"
 SILENCING: Dict[str, Any] = {"silence": "area == 'A'", "during_s": (0.05, 0.15)}
 
 
@@ -61,6 +62,29 @@ class StoredFits(unittest.TestCase):
 
     def pooled(self) -> entrain.FittedNetwork:
         return self.stored("98a61585", "fitted")
+
+
+class StoredResultsTest(StoredFits):
+    def test_reads_a_test_without_correlations(self) -> None:
+        network = self.pooled()
+        network.test(2, neurons=[0, 3])
+        with h5py.File(network.directory / "test.h5", "r+") as file:
+            del file["correlation_trial"], file["correlation_mean"]
+        results = network.results()
+        self.assertEqual(results.neurons.tolist(), [0, 3])
+        self.assertTrue(np.isnan(results.correlation_mean[0, [0, 3]]).all())
+
+    def test_shows_no_effect_as_supported_by_the_rules_of_its_time(self) -> None:
+        network = self.stored("b5276534", "fitted")
+        (table,) = network.directory.glob("perturbations/*-verdicts.csv")
+        table.write_text(table.read_text(encoding="utf-8").replace("doubted,unrecorded_inputs", "supported,sign_only"), encoding="utf-8")
+        first = network.perturbation(network.perturbations[0]).verdicts[0]
+        self.assertEqual((first.group, first.verdict, round(first.change_hz, 2)), ("A", "unchecked", -1.04))
+
+    def test_opens_a_cross_validation_without_denoised_baselines(self) -> None:
+        study = entrain.CrossValidation.open(self.stored("8520b745", "fitted").directory.with_name("study"))
+        self.assertEqual((round(study.explained.mean, 3), set(study.scores.release)), (0.769, {"0.5.0"}))
+        self.assertTrue(np.isnan(study.denoised_baseline.mean) and study.plot().axes)
 
 
 class PerturbedSpikesTest(StoredFits):

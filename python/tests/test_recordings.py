@@ -13,9 +13,9 @@ import numpy as np
 import pandas as pd
 
 import entrain_client as entrain
-from entrain_client.experiment import read_table
 from entrain_client.progress import Progress
 from entrain_client.sessions import session_file, trials_file
+from entrain_client.tables import read_table
 
 TRIALS = 20
 

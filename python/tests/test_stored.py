@@ -141,8 +141,6 @@ class StoredResultsTest(unittest.TestCase):
         assert network.comparison is not None
         network.comparison.neurons["layer"] = 5
         self.assertIn("layer", network.comparison.neurons)
-        network.comparison = None
-        self.assertIsNone(network.comparison)
 
     def test_withdraws_results_of_replaced_weights(self) -> None:
         network = self.open_network()

@@ -119,11 +119,6 @@ class PythonClientIT {
   }
 
   @Test
-  void shouldRunTheProgramsOfEachRelease() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_releases.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
   void shouldTellIdsFromIndices() throws IOException, InterruptedException {
     assertThat(run(Map.of(), python, TESTS.resolve("test_selection.py").toString())).endsWith("OK\n");
   }
