@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** Directories that earlier releases stored. */
+/** Directories that the releases have stored. */
 final class StoredRelease {
   static final Path FOLDER = Path.of("../training/src/test/resources/releases");
 

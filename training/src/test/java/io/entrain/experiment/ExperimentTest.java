@@ -59,7 +59,8 @@ class ExperimentTest {
     SmallExperiment stored = new SmallExperiment(path.resolve("stored"), "stim_off = 63 ms\n" + more);
     LocalExperiment.open(stored.file("")).init(new InitOptions(2, null, 1), ProgressListener.NONE);
     SmallExperiment drawn = new SmallExperiment(path.resolve("drawn"), "stim_off = 63 ms\n" + more);
-    LocalExperiment.open(drawn.file("")).init(new InitOptions(2, null, null, 1, 0, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE), ProgressListener.NONE);
+    LocalExperiment.open(drawn.file(""))
+        .init(new InitOptions(2, null, null, 1, 0, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE), ProgressListener.NONE);
     assertThat(drawn.file("X_stim.h5").toFile()).size().isLessThan(5000);
     assertThat(digest(path.resolve("drawn"), ALL)).isEqualTo(digest(path.resolve("stored"), ALL));
     List<Long> digests = SmallExperiment.digests(stored.train(3, null, 1));

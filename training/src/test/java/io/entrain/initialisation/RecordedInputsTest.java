@@ -43,7 +43,8 @@ class RecordedInputsTest {
   private static void init(SmallExperiment experiment, int tasks, TargetSource targets, Path... files) {
     List<TableFile> rates = Arrays.stream(files).map(file -> new TableFile(file, Optional.of("/rates"))).toList();
     FeedForwardSource source = new FeedForwardSource(rates, Optional.empty(), Optional.empty());
-    LocalExperiment.open(experiment.file("")).init(new InitOptions(tasks, targets, source, 1, 0, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE), ProgressListener.NONE);
+    LocalExperiment.open(experiment.file("")).init(
+        new InitOptions(tasks, targets, source, 1, 0, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE), ProgressListener.NONE);
   }
 
   @Test

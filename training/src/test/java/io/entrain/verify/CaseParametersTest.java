@@ -49,7 +49,8 @@ class CaseParametersTest {
         .isEqualTo(
             new LearningConfig(
                 0.8, 1, 0.01, false, SynapticCurrent.PLASTIC, TaskOrder.BuiltIn.IN_TURN, LearningRule.ORIGINAL,
-                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16), true, FeedForwardFiring.POISSON));
+                FeedForwardTraces.SPIKES, new GuidanceConfig(0, 0.5), new BoundsConfig(WeightSign.FREE, Double.POSITIVE_INFINITY, 16), true,
+                FeedForwardFiring.POISSON));
     assertThat(config.numerics().covariance()).isEqualTo(new CovarianceConfig.Stored(CovarianceFormat.FLOAT64, 1));
     assertThat(parameters.tasks()).isEqualTo(2);
     assertThat(parameters.loops()).isEqualTo(3);

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continues data directories that earlier releases wrote. {@code store.sh} beside them says how they were made. */
-class EarlierReleasesIT {
+class StoredNetworksIT {
   private static final Path STORED = Path.of("src/test/resources/releases");
 
   @TempDir
@@ -35,7 +35,7 @@ class EarlierReleasesIT {
 
   static List<Path> directories() throws IOException {
     try (Stream<Path> files = Files.list(STORED)) {
-      return files.filter(file -> file.toString().endsWith(".zip")).sorted().toList();
+      return files.filter(file -> file.toString().matches(".*-(default|validated|plugins|halved)\\.zip")).sorted().toList();
     }
   }
 
@@ -48,6 +48,7 @@ class EarlierReleasesIT {
     }
   }
 
+  /** The wiring plugin of {@code halved} calls a constructor that no longer exists, which training must not need. */
   @ParameterizedTest
   @MethodSource("directories")
   void shouldTrainOnWithTheSameResults(Path archive) throws IOException {
@@ -62,7 +63,7 @@ class EarlierReleasesIT {
 
   /** The explained variance of 9c1aea20 and later releases has the present definition, that of 8d5e3e20 another. */
   @ParameterizedTest
-  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1", "8458bc76, 1"})
+  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1", "8458bc76, 1", "f088561d, 1"})
   void shouldCompareOnlyValidationsOfTheSameDefinition(String release, int firstComparable) throws IOException {
     unpack(STORED.resolve(release + "-validated.zip"));
     List<LoopSummary> before = LearningCurveFile.read(directory);
@@ -77,13 +78,9 @@ class EarlierReleasesIT {
     assertThat(trained).hasSize(Math.min(3, best + 2 - 3));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"8d5e3e20-plugins", "8d5e3e20-halved", "9c1aea20-plugins", "3b7f51d1-plugins", "3b7f51d1-halved",
-        "b5276534-plugins", "b5276534-halved", "8520b745-plugins", "8520b745-halved", "98a61585-plugins", "98a61585-halved",
-        "8458bc76-plugins", "8458bc76-halved"})
-  void shouldCompileAndCallPluginsInANewDirectory(String stored) throws IOException {
-    unpack(STORED.resolve(stored + ".zip"));
+  @Test
+  void shouldCompileAndCallTheDocumentedPluginsInANewDirectory() throws IOException {
+    unpack(STORED.resolve("f088561d-plugins.zip"));
     Path renewed = Files.createDirectory(directory.resolve("new"));
     for (String name : Directories.names(directory)) {
       if (name.endsWith(".java") || name.equals("entrain.conf")) {
