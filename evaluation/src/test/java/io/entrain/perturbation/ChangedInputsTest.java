@@ -125,7 +125,8 @@ class ChangedInputsTest {
 
   @Test
   void shouldNotTakeTheRoundedTimeOfAnEventForThatOfAnEarlierOne() {
-    RecordedTrials rounded = new RecordedTrials(List.of(""), "cue", -200, SmoothingKernel.NONE, Map.of("cue", new double[] {200 - 1e-9}), new double[0]);
+    RecordedTrials rounded =
+        new RecordedTrials(List.of(""), "cue", -200, SmoothingKernel.NONE, Map.of("cue", new double[] {200 - 1e-9}), new double[0]);
     assertThat(new ChangedInputs(new InputChange.Shift("cue", -100), 1, 1000, Optional.of(rounded)).beginMs()).isZero();
   }
 }

@@ -42,7 +42,9 @@ class GivenRatesTest {
     }
     Path file = directory.resolve("rates.h5");
     new Hdf5Writer(FileHeader.current("")).array("rates", table).write(file);
-    return new TargetSource(new Activity.Rates(new Sigma.Measured(), true), List.of(file, file), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    return new TargetSource(
+        new Activity.Rates(new Sigma.Measured(), true), List.of(file, file), Optional.empty(), Optional.empty(), Optional.empty(),
+        Optional.empty());
   }
 
   @ParameterizedTest
