@@ -58,7 +58,7 @@ class Fit:
             options = ["--fold", self.fold, "--seed", self.seed, "--threads", 1, *([] if self.variability else ["--no-variability"])]
             result = self.command("fit", self.network, self.converted, "--inputs", self.inputs, *options, *self.recording.fit_options)
             if self.design and not json.loads((self.network / "fit-plan.json").read_text()).get("design_overrides"):
-                raise CommandError(f"{self.entrain}: has ignored --design, which needs release 0.7.0 or a later one")
+                raise CommandError(f"{self.entrain}: has ignored --design")
             stored.with_suffix(".tmp").write_text(json.dumps(result))
             stored.with_suffix(".tmp").replace(stored)
         return dict(json.loads(stored.read_text()))

@@ -34,7 +34,7 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
     /** The neurons fire in synchrony, so the network will not learn. */
     SYNCHRONY,
     /**
-     * The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets; or several releases
+     * The directory does not record enough to check an option, to know the held-out trials, or to repeat its targets; or several methods
      * have made its networks.
      */
     UNKNOWN_PROVENANCE,

@@ -7,7 +7,7 @@ package io.entrain.input;
  * @param tauMs the time constant of the process
  */
 public record TimeCourse(double constantShare, double tauMs) {
-  /** The currents of release 0.6.0, which do not change within a trial. */
+  /** Currents that do not change within a trial. */
   public static final TimeCourse CONSTANT = new TimeCourse(1, 0);
 
   public boolean isConstant() {

@@ -133,7 +133,7 @@ public record RecordedVariability(
       double[] means = file.array(double[].class, "mean", sessions.length);
       double[] variances = file.array(double[].class, "variance", sessions.length);
       double[][] loadings = file.array(double[][].class, "loadings", sessions.length, FACTORS);
-      MeanFanoFactors fano = file.exists("fano") // release 0.6.0 has matched a single window
+      MeanFanoFactors fano = file.exists("fano") // otherwise a single window was matched
           ? new MeanFanoFactors(file.doubles("fano_windows_ms"), file.array(double[].class, "fano", sessions.length))
           : new MeanFanoFactors(
               new double[] {windowMs}, IntStream.range(0, means.length).mapToDouble(i -> variances[i] / means[i]).toArray());
