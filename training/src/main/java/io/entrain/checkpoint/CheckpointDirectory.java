@@ -128,12 +128,15 @@ final class CheckpointDirectory {
     deleteAll(name -> CheckpointNames.dataOf(name).equals(Optional.of(id)));
   }
 
-  /** Moves all checkpoint files to a new folder in the directory. Manifests come last, so that none loses its data if this fails. */
-  Path setAside() {
+  /**
+   * Moves the files of the checkpoints after a loop to a new folder in the directory. Manifests come last, so that none loses its data if
+   * this fails. The mark of the best checkpoint stays only if that stays.
+   */
+  Path setAsideAfter(int loop) {
     Path folder = path;
     try {
       folder = newFolder();
-      List<String> files = names().stream().filter(name -> CheckpointNames.epochOf(name).isPresent())
+      List<String> files = names().stream().filter(name -> CheckpointNames.epochOf(name).isPresent() && loopOf(name) > loop)
           .sorted(Comparator.comparing(name -> CheckpointNames.dataOf(name).isEmpty())).toList();
       for (String file : files) {
         RetryingFiles.move(path.resolve(file), folder.resolve(file));
@@ -144,6 +147,12 @@ final class CheckpointDirectory {
     } catch (IOException e) {
       throw new DataFileException(folder, "cannot take the earlier checkpoints", IoFailures.reason(e), e);
     }
+  }
+
+  /** The loop of a manifest or a data file, or the one that a mark names. A damaged mark counts as later than all. */
+  private int loopOf(String name) {
+    return CheckpointNames.manifestOf(name).or(() -> CheckpointNames.dataOf(name)).or(() -> mark(name, _ -> {}).map(BestMark::id))
+        .map(CheckpointId::loop).orElse(Integer.MAX_VALUE);
   }
 
   private Path newFolder() throws IOException {

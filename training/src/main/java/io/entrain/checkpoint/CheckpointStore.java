@@ -146,9 +146,9 @@ public final class CheckpointStore {
     directory.removeAll();
   }
 
-  /** Moves all checkpoints to a new folder in the data directory, which is returned. Must not be called during training. */
-  public Path setAside() {
-    return directory.setAside();
+  /** Moves the checkpoints after a loop to a new folder in the data directory, which is returned. Must not be called during training. */
+  public Path setAsideAfter(int loop) {
+    return directory.setAsideAfter(loop);
   }
 
   /** Marks a saved checkpoint as the best one. The previous best one is deleted unless it is one of the newest two. */

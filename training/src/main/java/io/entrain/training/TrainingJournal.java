@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.DoubleConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the learning curve, the times and the checkpoints of a training run, and holds its plan. All ways to train use this class, so a
@@ -94,22 +95,33 @@ public final class TrainingJournal implements AutoCloseable {
 
   private static int restore(
       TrainOptions options, Path directory, CheckpointStore store, LearnedState state, TrainingListener listener) {
-    if (options.restorePoint() == null) {
-      setEarlierRunAside(directory, store, listener);
-      return 0;
-    }
-    return store.loadForTraining(options.restorePoint(), state, listener::warn).loop();
+    RestorePoint point = options.restorePoint();
+    int loop = point == null ? 0 : store.loadForTraining(point, state, listener::warn).loop();
+    setLaterCheckpointsAside(point, loop, directory, store, listener);
+    return loop;
   }
 
-  /** Before training starts from the beginning, moves the checkpoints of an earlier run to a folder, with its learning curve. */
-  public static void setEarlierRunAside(Path directory, CheckpointStore store, TrainingListener listener) {
-    store.highestLoop().ifPresent(loop -> {
-      Path folder = store.setAside();
+  /**
+   * Before training starts after a loop, moves the checkpoints of later loops to a folder, with their learning curve. Newer checkpoints
+   * that were passed over in the search for the latest one are damaged, and stay until they are replaced.
+   *
+   * @param point what has led to this loop; null: training starts from the beginning
+   */
+  public static void setLaterCheckpointsAside(
+      @Nullable RestorePoint point, int loop, Path directory, CheckpointStore store, TrainingListener listener) {
+    int highest = store.highestLoop().orElse(0);
+    boolean passedOver = point instanceof RestorePoint.Latest
+        && (store.list().stream().noneMatch(each -> each.loop() > loop) || store.list().getFirst().loop() != loop);
+    if (highest > loop && !passedOver) {
+      Path folder = store.setAsideAfter(loop);
       LearningCurveFile.copy(directory, folder);
+      String moved = loop == 0
+          ? "training starts anew. The checkpoints of the earlier run"
+          : "training continues from loop " + loop + ". The later checkpoints";
       listener.warn(
-          "training starts anew. The checkpoints of the earlier run (highest loop: %d) are now in %s; ".formatted(loop, folder)
-              + "to continue that run, move them back and restore from 'latest'");
-    });
+          "%s (highest loop: %d) are now in %s; ".formatted(moved, highest, folder)
+              + "to continue that run, move them back and restore from " + (loop == 0 ? "'latest'" : "loop " + highest));
+    }
   }
 
   public TrainingPlan plan() {

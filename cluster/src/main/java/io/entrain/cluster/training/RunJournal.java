@@ -199,11 +199,9 @@ final class RunJournal implements AutoCloseable {
     int loop = candidates.first().map(CheckpointId::loop).orElse(0);
     TaskChoice tasks = TaskChoice.of(config, ready.tasks(), setup.plugins());
     List<LoopSummary> curve = LearningCurveFile.read(setup.directory());
+    TrainingJournal.setLaterCheckpointsAside(run.restorePoint().orElse(null), loop, setup.directory(), store, listener);
     TrainingPlan plan = run.begin(StartingPoint.after(loop, store, curve, run.options(), ready.tasks(), listener::warn), tasks);
     training = TrainingJournal.continueAfter(loop, setup.directory(), config, store, plan, listener);
-    if (run.restorePoint().isEmpty()) {
-      TrainingJournal.setEarlierRunAside(setup.directory(), store, listener);
-    }
   }
 
   private void recordLoop(JournalActor.RecordLoop command) {
