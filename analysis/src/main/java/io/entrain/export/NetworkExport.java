@@ -15,7 +15,7 @@ import java.util.Objects;
 
 /** Writes a network and the script that runs it. */
 public final class NetworkExport {
-  private static final String SCRIPT = "run.py";
+  static final String SCRIPT = "run.py";
 
   private NetworkExport() {}
 

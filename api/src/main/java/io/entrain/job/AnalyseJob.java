@@ -7,6 +7,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.metrics.RecordedUnits;
+import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredNetwork;
@@ -62,6 +63,10 @@ public final class AnalyseJob {
   }
 
   private static Result run(Request request, Reporter reporter) {
+    request.directories().forEach(path -> reporter.outputs().require(path, ResultFiles.ANALYSIS));
+    if (request.directories().size() > 1) {
+      reporter.outputs().require(request.directories().getFirst(), ResultFiles.AGREEMENT);
+    }
     List<Network> networks = new ArrayList<>();
     for (Path path : request.directories()) {
       ExperimentDirectory directory = ExperimentDirectory.open(path);

@@ -8,6 +8,7 @@ import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.network.NeuronTable;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ public final class CompareRatesJob {
       if (rates.isEmpty()) {
         throw new ConfigException(directory + ": the network has learned no recorded rates; name a recording to compare it with");
       }
+      reporter.outputs().require(directory, ResultFiles.MEAN_RATES);
       Path spikes = CompareJob.spikesOfTest(StoredNetwork.in(opened), reporter);
       SpikeTrains model = reporter.during("comparing with the recording", () -> SpikeTrains.read(spikes));
       List<MeanRateScore> scores = MeanRateScore.of(

@@ -6,6 +6,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.export.ExportFormat;
+import io.entrain.export.ExportedFiles;
 import io.entrain.export.ExportedNetwork;
 import io.entrain.export.NetworkExport;
 import io.entrain.metrics.RecordedUnits;
@@ -42,14 +43,15 @@ public final class ExportJob {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
     directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
         .forEach(model -> request.format().requireCells(model.value()));
+    Path folder = Objects.requireNonNullElse(request.folder(), directory.path().resolve(request.format().folder()));
+    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.of(request.format()));
     InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(directory, request.checkpoint())).synapses(experiment);
     List<Path> files = NetworkExport.write(
         ExportedNetwork.of(experiment, synapses, request.task(), request.trial()),
-        NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), request.format(),
-        Objects.requireNonNullElse(request.folder(), directory.path().resolve(request.format().folder())));
+        NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), request.format(), folder);
     return new Result(files.getFirst(), files, reporter.warnings());
   }
 }

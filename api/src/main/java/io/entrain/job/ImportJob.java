@@ -1,11 +1,13 @@
 package io.entrain.job;
 
+import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.LearningRule;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.migration.OriginalDirectory;
 import io.entrain.migration.OriginalImport;
 import io.entrain.migration.OriginalVersion;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import java.nio.file.Path;
@@ -42,6 +44,8 @@ public final class ImportJob {
 
   private static Result run(Request request, Reporter reporter) {
     Path directory = request.directory();
+    reporter.outputs().advising("give a new directory").require(directory, ResultFiles.INITIALISATION, ResultFiles.TRAINING);
+    CheckpointStore.requireOwnData(directory);
     OriginalImport.Imported imported =
         new OriginalImport(request.source(), directory, reporter.context().parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
             .run(new OriginalImport.Options(request.checkpoint(), request.settings().lines(), request.lowerTargets()));

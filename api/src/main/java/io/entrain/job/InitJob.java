@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
@@ -33,6 +34,7 @@ import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.initialisation.TargetDivision;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -129,6 +131,8 @@ public final class InitJob {
     if (method.hasHiddenPopulation()) {
       requireHiddenPossible(Files.exists(parameters));
     }
+    reporter.outputs().reading(request.sources().files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
+    CheckpointStore.requireOwnData(directory);
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.experiment.ProgressListener;
+import io.entrain.output.OutputCheck;
 import io.entrain.training.TrainingListener;
 import java.util.concurrent.CancellationException;
 
@@ -21,6 +22,11 @@ public interface JobListener extends ProgressListener, TrainingListener {
   }
 
   default void report(JobEvent event) {}
+
+  /** The check that a job makes before it writes. A listener that draws the results adds its figures. */
+  default OutputCheck outputs() {
+    return OutputCheck.PLAIN;
+  }
 
   /**
    * Whether to cancel the job. Training then ends as with {@link #stopRequested}: after a last checkpoint, and with a result that is not

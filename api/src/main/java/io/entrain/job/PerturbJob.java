@@ -15,6 +15,8 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationFile;
@@ -120,22 +122,50 @@ public final class PerturbJob {
 
   /** Runs as a step of a job that has opened the recording, which takes the place of that of the request. */
   public static Result run(Request request, @Nullable RecordingFile recording, JobContext context) {
-    return context.run(reporter -> run(request, recording, reporter));
+    return context.run(reporter -> run(request, recording, plan(request, List.of(folderOf(request)), reporter), reporter));
   }
 
-  private static Result run(Request request, @Nullable RecordingFile recording, Reporter reporter) {
+  /** Runs perturbations that {@link #plan} has returned. */
+  public static Result run(Request request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, JobContext context) {
+    return context.run(reporter -> run(request, recording, choices, reporter));
+  }
+
+  /** Names the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
+  public static List<PerturbationChoice> plan(Request request, List<Path> folders, Reporter reporter) {
+    Optional<RecordedTrials> recorded = RecordedTrials.in(request.directory().resolve(ExperimentFiles.RATES));
+    List<PerturbationChoice> choices = choices(request, recorded);
+    OutputCheck check = TestJob.checkOfFolder(request.directory(), folderOf(request), reporter)
+        .reading(Stream.of(request.file(), request.recording()).filter(Objects::nonNull).toList());
+    for (Path folder : folders) {
+      for (PerturbationChoice choice : choices) {
+        check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
+        if (request.spikes() != null) {
+          check.require(PerturbationResultsFile.folder(folder, choice), ResultFiles.spikes(request.spikes().fileName()));
+        }
+      }
+      if (request.file() != null) {
+        check.require(PerturbationResultsFile.scanFile(folder, request.file()), PerturbationResultsFile::isScan);
+      }
+    }
+    return choices;
+  }
+
+  private static Path folderOf(Request request) {
+    return Objects.requireNonNullElse(request.folder(), request.directory());
+  }
+
+  private static Result run(Request request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, Reporter reporter) {
     Path path = request.directory();
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
     Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials());
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
-    List<PerturbationChoice> choices = choices(request, recorded);
     SpikeFormat spikes = request.spikes();
     PerturbationOptions options = new PerturbationOptions(
         request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null),
         reporter.context().parallelism(),
         spikes, request.seed(), request.folder());
-    Path folder = Objects.requireNonNullElse(request.folder(), path);
+    Path folder = folderOf(request);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
     EffectReview review = new EffectReview(network, neurons, recording, reporter);

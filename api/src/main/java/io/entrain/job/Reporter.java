@@ -1,5 +1,6 @@
 package io.entrain.job;
 
+import io.entrain.output.OutputCheck;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
 import java.util.List;
@@ -67,6 +68,11 @@ public final class Reporter implements JobListener {
   @Override
   public void report(JobEvent event) {
     listener.report(event);
+  }
+
+  @Override
+  public OutputCheck outputs() {
+    return listener.outputs();
   }
 
   @Override

@@ -1,12 +1,20 @@
 package io.entrain.job;
 
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.simulation.Backend;
 import io.entrain.training.TestOptions;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +70,7 @@ public final class TestJob {
         new TestOptions(
             request.trials(), request.neurons(), checkpoint, reporter.context().parallelism(), spikes, request.seed(), request.sampling());
     Path folder = request.folder().equals(request.directory()) ? directory.path() : request.folder();
+    requireOwnFiles(request, reporter);
     Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);
     TestResults results =
@@ -70,5 +79,28 @@ public final class TestJob {
             reporter.context());
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, spikes.format().fileName());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
+  }
+
+  private static void requireOwnFiles(Request request, Reporter reporter) {
+    OutputCheck check = checkOfFolder(request.directory(), request.folder(), reporter);
+    check.require(request.folder(), ResultFiles.TEST, ResultFiles.TEST_FIGURES);
+    if (request.spikes() != null) {
+      check.require(request.folder(), ResultFiles.spikes(request.spikes().format().fileName()));
+    }
+  }
+
+  /** The check for the folder that gets the trials of a network. Refuses the data directory of another network. */
+  static OutputCheck checkOfFolder(Path directory, Path folder, Reporter reporter) {
+    boolean another;
+    try {
+      another = Files.exists(folder.resolve(ParameterSnapshot.FILE_NAME)) && Files.exists(folder.resolve(ConfigLoader.FILE_NAME))
+          && !Files.isSameFile(folder, directory);
+    } catch (IOException e) {
+      throw IoFailures.reading(folder, e);
+    }
+    if (another) {
+      throw new ConfigException("`save_in` " + folder + ": has another network, whose results are not replaced; give another folder");
+    }
+    return folder.equals(directory) ? reporter.outputs() : reporter.outputs().advising("give another folder with `save_in`");
   }
 }

@@ -4,6 +4,8 @@ import io.entrain.Figures;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.output.ResultFiles;
+import io.entrain.plot.FigureFiles;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.resources.ResourceFile;
@@ -76,6 +78,7 @@ public final class DirectoryFigures implements Figures {
    * @param results file with test results; need not exist, and is left out if it is stale
    */
   public static List<Path> draw(Path directory, Path results, Format format, int @Nullable [] neurons) {
+    FigureFiles.check(format).reading(List.of(results)).require(directory, ResultFiles.TEST_FIGURES, ResultFiles.OTHER_FIGURES);
     List<Path> files = new ArrayList<>();
     boolean stale = lastTest(directory, results).filter(test -> test.state() == StoredResult.State.STALE).isPresent();
     TestResults tested = Files.exists(results) && !stale ? TestResultsFile.read(results) : null;

@@ -54,6 +54,9 @@ public enum Format {
   /** One file per page, 300 dots per inch. */
   PNG;
 
+  /** The program that a PDF names. */
+  static final String CREATOR = "Entrain";
+
   /** File extension, without the dot. */
   public String extension() {
     return name().toLowerCase(Locale.ROOT);
@@ -133,7 +136,7 @@ public enum Format {
     private static void describe(PDDocument document, Figure figure) {
       document.getDocumentInformation().setTitle(figure.title());
       document.getDocumentInformation().setSubject(figure.description());
-      document.getDocumentInformation().setCreator("Entrain");
+      document.getDocumentInformation().setCreator(CREATOR);
       document.setDocumentId(0L);
     }
   }

@@ -3,6 +3,8 @@ package io.entrain.resources;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -55,6 +57,7 @@ public final class ResourceFile implements AutoCloseable {
    */
   public static ResourceFile open(Path directory, boolean continued) {
     Path file = directory.resolve(NAME);
+    OutputCheck.PLAIN.require(file, ResultFiles.RESOURCES);
     List<String> lines = continued && Files.exists(file) ? lines(file) : List.of(HEADER);
     double trained = lines.size() > 1 ? row(file, lines.size(), lines.getLast()).trainedSeconds() : 0;
     AtomicFile.writeText(file, String.join(LINE_END, lines) + LINE_END);

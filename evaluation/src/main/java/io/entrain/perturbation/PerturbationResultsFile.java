@@ -13,11 +13,14 @@ import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TimeBins.Period;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -80,9 +83,18 @@ public final class PerturbationResultsFile {
 
   /** Lists the names of the perturbations that were read from a table, in a file that is named after this table. */
   public static void writeScan(Path directory, Path table, List<PerturbationChoice> choices) {
-    String name = String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "");
     String lines = choices.stream().map(choice -> choice.fileName() + "\n").collect(Collectors.joining());
-    AtomicFile.writeText(directory.resolve(FOLDER).resolve(name + "-scan.txt"), lines);
+    AtomicFile.writeText(scanFile(directory, table), lines);
+  }
+
+  public static Path scanFile(Path directory, Path table) {
+    return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + "-scan.txt");
+  }
+
+  /** Whether a file is such a list, of which at least one perturbation is still there. */
+  public static boolean isScan(Path file) throws IOException {
+    Set<String> stored = Set.copyOf(Directories.names(Directories.of(file)));
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().anyMatch(name -> stored.contains(name + ENDING));
   }
 
   /**
@@ -153,7 +165,7 @@ public final class PerturbationResultsFile {
     return means;
   }
 
-  private static List<String> names(Path directory) {
+  static List<String> names(Path directory) {
     return Directories.names(directory.resolve(FOLDER)).stream().filter(name -> name.endsWith(ENDING))
         .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
   }

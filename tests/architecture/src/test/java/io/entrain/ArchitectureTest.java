@@ -74,7 +74,7 @@ final class ArchitectureTest {
 
   /** The packages with which jobs compute. */
   private static final String[] BELOW_JOBS = {
-    "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.checkpoint", "io.entrain.metrics",
+    "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.output", "io.entrain.checkpoint", "io.entrain.metrics",
     "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
     "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
     "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",

@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -153,6 +154,19 @@ final class CheckpointDirectory {
   private int loopOf(String name) {
     return CheckpointNames.manifestOf(name).or(() -> CheckpointNames.dataOf(name)).or(() -> mark(name, _ -> {}).map(BestMark::id))
         .map(CheckpointId::loop).orElse(Integer.MAX_VALUE);
+  }
+
+  /** The data files of loops without a manifest, and the manifests of loops without data. */
+  List<Path> unpaired() {
+    List<String> names = names();
+    Set<Integer> withData =
+        names.stream().flatMap(name -> CheckpointNames.dataOf(name).stream()).map(CheckpointId::loop).collect(Collectors.toSet());
+    Set<Integer> paired = ids().stream().map(CheckpointId::loop).filter(withData::contains).collect(Collectors.toSet());
+    return names.stream()
+        .filter(
+            name -> CheckpointNames.manifestOf(name).or(() -> CheckpointNames.dataOf(name)).filter(id -> !paired.contains(id.loop()))
+                .isPresent())
+        .map(path::resolve).toList();
   }
 
   private Path newFolder() throws IOException {

@@ -3,8 +3,11 @@ package io.entrain.checkpoint;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.network.NeuronRange;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.simulation.LearnedState;
 import io.entrain.simulation.WeightDigest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +152,13 @@ public final class CheckpointStore {
   /** Moves the checkpoints after a loop to a new folder in the data directory, which is returned. Must not be called during training. */
   public Path setAsideAfter(int loop) {
     return directory.setAsideAfter(loop);
+  }
+
+  /** Refuses a directory in which a file of the user is named like a part of a checkpoint. It would be taken for a failed write. */
+  public static void requireOwnData(Path dataDirectory) {
+    if (Files.isDirectory(dataDirectory)) {
+      new CheckpointDirectory(dataDirectory).unpaired().forEach(file -> OutputCheck.PLAIN.require(file, ResultFiles.CHECKPOINT));
+    }
   }
 
   /** Marks a saved checkpoint as the best one. The previous best one is deleted unless it is one of the newest two. */

@@ -21,6 +21,8 @@ import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.recording.Stimulation;
 import io.entrain.simulation.NetworkSize;
 import java.nio.file.Files;
@@ -120,6 +122,7 @@ public final class ExperimentFiles {
    */
   public <T> T replace(Function<ExperimentFiles, T> writing) {
     boolean again = complete();
+    OutputCheck.PLAIN.require(directory, ResultFiles.INITIALISATION);
     try (AtomicFileSet files = AtomicFileSet.begin(directory, ParameterSnapshot.FILE_SET, ALL)) {
       T result = writing.apply(new ExperimentFiles(files.folder(), config));
       if (again) {

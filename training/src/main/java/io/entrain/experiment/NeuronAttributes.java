@@ -37,6 +37,7 @@ public final class NeuronAttributes {
   public static final String FILE = "neurons.csv";
 
   private static final String NUMBER = "neuron";
+  private static final String ID = "id";
 
   /** The steps of a job ask for the same table about ten times, and that of a large network takes a third of a second to parse. */
   private static final AtomicReference<@Nullable Parsed> LAST_PARSED = new AtomicReference<>();
@@ -105,9 +106,27 @@ public final class NeuronAttributes {
     Optional<AttributeTable> recorded =
         recording.map(TargetPlan.Recording::source).map(TargetSource::files).flatMap(files -> ConvertedRecording.neurons(files.getFirst()));
     return recorded.isPresent()
-        ? recorded.get().select(recording.orElseThrow().tables().columnOfNeuron())
+        ? withOwnColumns(recorded.get().select(recording.orElseThrow().tables().columnOfNeuron()), directory)
         : withoutHidden(directory).filter(table -> table.rows() == neurons).orElseGet(() -> read(directory, neurons, notes))
             .without(RecordedUnits.COLUMN);
+  }
+
+  /**
+   * Adds the columns that the user has written into the file. A file with ids comes from a recording, and counts only for the same units.
+   *
+   * @throws ConfigException if the recording would replace a table of the user
+   */
+  private static AttributeTable withOwnColumns(AttributeTable recorded, Path directory) {
+    AttributeTable stored = withoutHidden(directory).orElseGet(() -> stored(directory));
+    AttributeTable own = stored.without(NUMBER).without(RecordedUnits.COLUMN).without(NeuronRole.COLUMN);
+    boolean sameUnits = own.rows() == recorded.rows() && (!own.has(ID) || recorded.has(ID) && own.texts(ID).equals(recorded.texts(ID)));
+    boolean agrees =
+        sameUnits && own.columns().stream().filter(recorded::has).allMatch(name -> own.texts(name).equals(recorded.texts(name)));
+    if (!own.columns().isEmpty() && !agrees && !own.has(ID)) {
+      throw new ConfigException(
+          directory.resolve(FILE) + ": describes the neurons otherwise than the recording, and is not replaced; move it elsewhere");
+    }
+    return sameUnits ? recorded.with(recorded.columns().stream().reduce(own, AttributeTable::without, (first, _) -> first)) : recorded;
   }
 
   /** The rows of the recorded neurons, if an earlier initialisation has added hidden ones to the file. */

@@ -9,6 +9,8 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.DerivedFiles;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.simulation.LearnedState;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +73,7 @@ public final class TrainingJournal implements AutoCloseable {
       ExperimentDigest experiment,
       LearnedState state,
       TrainingListener listener) {
+    requireOwnFiles(directory);
     CheckpointStore store = new CheckpointStore(directory, config.digest());
     store.setExperiment(experiment);
     RestorePoint newest = until && store.highestLoop().isPresent() ? new RestorePoint.Latest() : null;
@@ -91,6 +94,12 @@ public final class TrainingJournal implements AutoCloseable {
     LearningCurveFile curve = LearningCurveFile.open(directory, restoredLoop, config.digest(), new DerivedFiles(listener::warn));
     plan.warning().ifPresent(listener::warn);
     return new TrainingJournal(listener, directory, experiment, store, curve, plan);
+  }
+
+  /** Refuses a directory in which training would replace or delete a file of the user. */
+  public static void requireOwnFiles(Path directory) {
+    OutputCheck.PLAIN.require(directory, ResultFiles.TRAINING);
+    CheckpointStore.requireOwnData(directory);
   }
 
   private static int restore(

@@ -1,7 +1,8 @@
 package io.entrain.job.convert;
 
 import io.entrain.config.ConfigException;
-import io.entrain.files.DataFileException;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.SourceFile;
@@ -60,22 +61,9 @@ public record ConvertSources(List<Path> paths, boolean simultaneous, boolean blo
         throw new ConfigException(path + ": is converted already; give the recordings themselves");
       }
     });
-    if (target != null && (datasets.containsKey(target.toAbsolutePath().normalize()) || mayBeRecording(target))) {
-      throw new ConfigException(
-          target + ": may be a recording, and is not replaced. The last argument must be the file to write, such as study.h5");
-    }
-  }
-
-  /** An empty file is none, because a script may have reserved its name. Nor is a damaged one with the usual name of a result. */
-  private boolean mayBeRecording(Path file) {
-    if (file.toFile().length() == 0) {
-      return false;
-    }
-    try {
-      RecordingFormat _ = RecordingFormat.of(file);
-      return ConvertedRecording.session(file).isEmpty();
-    } catch (DataFileException _) {
-      return !isSingle() || !file.toString().endsWith(".h5");
+    if (target != null) {
+      OutputCheck.PLAIN.reading(datasets.keySet()).advising("name a new file as the last argument, such as study.h5")
+          .require(target, ResultFiles.RECORDING);
     }
   }
 }

@@ -30,6 +30,8 @@ import io.entrain.job.Reporter;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.parallel.Parallel;
 import io.entrain.perturbation.Estimate;
 import io.entrain.provenance.ProvenanceFile;
@@ -172,6 +174,14 @@ public final class CrossValidationJob {
     }
     Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
     CrossValidationPlan plan = plan(earlier, session);
+    OutputCheck check = reporter.outputs().reading(List.of(request.recording()));
+    check.require(directory, ResultFiles.CROSS_VALIDATION);
+    for (Fit fit : plan.fits(directory)) {
+      if (outcome(fit, plan).isEmpty()) {
+        check.require(fit.directory(), ResultFiles.FOLD);
+        FitDirectory.requireOwnFiles(fit.directory(), request.recording(), check);
+      }
+    }
     plan.write(directory);
     Map<Path, Fit> stored = plan.fits(directory).stream().collect(Collectors.toMap(Fit::directory, fit -> fit, (a, _) -> a, TreeMap::new));
     Refits.begin(

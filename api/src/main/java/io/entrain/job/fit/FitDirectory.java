@@ -1,5 +1,6 @@
 package io.entrain.job.fit;
 
+import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
@@ -12,6 +13,9 @@ import io.entrain.job.CalibrationStage;
 import io.entrain.job.DividedWork;
 import io.entrain.job.NewParameterFile;
 import io.entrain.job.Reporter;
+import io.entrain.metrics.SpikeFormat;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.ProvenanceFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +74,18 @@ public final class FitDirectory {
       Predicate<Path> early = file -> EARLY_FILES.contains(String.valueOf(file.getFileName()));
       NewParameterFile.requireEmpty(directory, expected.or(early).or(NewParameterFile.filesOfNewJob(List.of(recording))));
     }
+  }
+
+  /** Refuses if any stage of a fit would replace the recording, or a file of the user. */
+  static void requireOwnFiles(Path directory, Path recording, OutputCheck outputs) {
+    OutputCheck check = outputs.reading(List.of(recording)).advising("give another directory");
+    if (!DirectoryIdentity.of(directory).isTrained()) {
+      check.require(directory, ResultFiles.ESTIMATION, ResultFiles.INITIALISATION);
+    }
+    CheckpointStore.requireOwnData(directory);
+    check.require(
+        directory, ResultFiles.TRAINING, ResultFiles.TEST, ResultFiles.spikes(SpikeFormat.SONATA.fileName()), ResultFiles.TEST_FIGURES,
+        ResultFiles.COMPARISON, ResultFiles.COMPARISON_NOTES, ResultFiles.FIT);
   }
 
   /** Runs a new estimation. Only that can tell whether options such as the events suit the recording; if not, the earlier one returns. */

@@ -127,6 +127,7 @@ public final class FitJob {
   }
 
   private Result run(EstimatesCache estimates) {
+    FitDirectory.requireOwnFiles(request.directory(), request.recording(), reporter.outputs());
     reporter.report(new Started(session, trials));
     FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();

@@ -12,9 +12,12 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.UnitAgreement;
 import io.entrain.provenance.NetworkReleases;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
 public final class PerturbFoldsJob {
@@ -69,6 +73,11 @@ public final class PerturbFoldsJob {
     RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
         .orElse(null);
+    List<Path> folders = fits.stream().map(Fit::directory).toList();
+    List<PerturbationChoice> choices = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
+    OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.file()).toList());
+    choices.forEach(
+        choice -> check.require(directory.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbationOfFolds(choice.fileName())));
     List<PerturbJob.Result> results = new ArrayList<>();
     for (Fit fit : fits) {
       JobListener progress = new JobListener() {
@@ -77,7 +86,7 @@ public final class PerturbFoldsJob {
           reporter.advanced("perturbing the fits", results.size(), fits.size());
         }
       };
-      results.add(PerturbJob.run(in(fit.directory(), request), recording, reporter.context().with(progress)));
+      results.add(PerturbJob.run(in(fit.directory(), request), recording, choices, reporter.context().with(progress)));
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();

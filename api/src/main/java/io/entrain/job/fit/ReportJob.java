@@ -3,6 +3,7 @@ package io.entrain.job.fit;
 import io.entrain.config.ConfigException;
 import io.entrain.job.JobContext;
 import io.entrain.job.Reporter;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.Release;
 import io.entrain.report.ReportData;
 import io.entrain.report.ReportPage;
@@ -32,6 +33,7 @@ public final class ReportJob {
   private static Result run(Request request, Reporter reporter) {
     reporter.advanced("writing the report", 0, 1);
     Path file = Objects.requireNonNullElse(request.file(), request.directory().resolve(ReportPage.NAME));
+    reporter.outputs().advising("name another file for the report").require(file, ResultFiles.REPORT);
     if (!(DirectoryIdentity.of(request.directory()) instanceof DirectoryIdentity.Study)) {
       ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
     } else if (request.compareWith() == null) {

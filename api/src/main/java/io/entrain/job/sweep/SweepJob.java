@@ -19,6 +19,7 @@ import io.entrain.job.Reporter;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitDirectory;
+import io.entrain.output.ResultFiles;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
@@ -112,6 +113,7 @@ public final class SweepJob implements SweepListener {
   private Result run(Request request, List<Combination> combinations, int threads) {
     StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
     Path folder = network.path().resolve(SweepFolder.NAME);
+    reporter.outputs().require(folder, ResultFiles.SWEEP);
     return FitDirectory
         .lockedForTasks(folder, reporter, _ -> run(request, plan(request, network, combinations, threads), combinations, threads));
   }

@@ -78,7 +78,7 @@ public final class CompareCommand extends BaseCommand {
       return compareWithMeanRates();
     }
     CompareJob.Request request = new CompareJob.Request(directory, recording, binMs, fold, perturbation, testFolder);
-    try (JobConsole console = new JobConsole(output.screen(out(), err()))) {
+    try (JobConsole console = new JobConsole(output.screen(out(), err()), format)) {
       CompareJob.Result result = CompareJob.run(request, console.context(null));
       CompareOutput.print(result, console);
       CompareOutput.printDifference(result.results().score(), console.screen);

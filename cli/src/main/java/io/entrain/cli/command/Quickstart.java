@@ -56,7 +56,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
         return ExitCode.INTERRUPTED;
       }
     }
-    try (TestOutput console = new TestOutput(screen)) {
+    try (TestOutput console = new TestOutput(screen, format)) {
       TestJob.Result test = TestJob.run(new TestJob.Request(directory, TEST_TRIALS, null, null, null), console.context(threads));
       console.print(test);
       printFigures(test.results());

@@ -110,7 +110,7 @@ public final class SweepCommand extends BaseCommand {
       return cluster.submit(this, directory, new Job.Sweep(values, seeds, loops, trials, figures.name()), output.json());
     }
     SweepSubmission submission = submit ? new SweepSubmission(cluster.connect(spec()), root, screen) : null;
-    try (SweepOutput console = new SweepOutput(screen, submit)) {
+    try (SweepOutput console = new SweepOutput(screen, submit, format)) {
       SweepJob.Result result = SweepJob.run(request, console.sweepContext(threads, gpu.count()));
       return submission == null ? console.print(result, format) : submission.submit(result.networks(), loops);
     }

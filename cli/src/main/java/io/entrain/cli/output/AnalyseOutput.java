@@ -27,7 +27,7 @@ public final class AnalyseOutput extends JobConsole {
   private final Format format;
 
   public AnalyseOutput(Screen screen, Format format) {
-    super(screen);
+    super(screen, format);
     this.format = format;
   }
 

@@ -13,6 +13,7 @@ import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.sweep.SweepJob;
+import io.entrain.output.OutputCheck;
 import io.entrain.plot.FigureException;
 import io.entrain.plot.Format;
 import io.entrain.training.LoopSummary;
@@ -34,9 +35,9 @@ public final class BackgroundOutput implements JobOutput.Provider {
       case Job.CrossValidate _ ->
           new Shown<>(new CrossValidationOutput(screen, directory), CrossValidationJob.Result.class, CrossValidationOutput::print);
       case Job.Sweep _ ->
-          new Shown<>(new SweepOutput(screen, false), SweepJob.Result.class, (console, result) -> console.print(result, format));
+          new Shown<>(new SweepOutput(screen, false, format), SweepJob.Result.class, (console, result) -> console.print(result, format));
       case Job.Test test -> new Shown<>(
-          new TestOutput(screen), TestJob.Result.class,
+          new TestOutput(screen, test.noPlot() ? null : format), TestJob.Result.class,
           (console, result) -> console.printAll(result, directory, test.noPlot() ? null : format));
       case Job.Perturb _ when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
           new Shown<>(new CrossValidationOutput(screen, directory), PerturbFoldsJob.Result.class, CrossValidationOutput::print);
@@ -59,6 +60,11 @@ public final class BackgroundOutput implements JobOutput.Provider {
     @Override
     public void advanced(String phase, long done, long total) {
       console.advanced(phase, done, total);
+    }
+
+    @Override
+    public OutputCheck outputs() {
+      return console.outputs();
     }
 
     @Override

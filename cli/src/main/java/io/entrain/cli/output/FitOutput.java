@@ -75,7 +75,7 @@ public final class FitOutput extends TrainOutput {
 
   /** {@code command}: what the user has typed, which also continues an interrupted fit. */
   public FitOutput(Screen screen, String command, Path directory, Format format) {
-    super(screen, command);
+    super(screen, command, format);
     this.directory = directory;
     this.format = format;
     figures = new DerivedFiles(message -> screen.notice(message + " So may other figures; the same command draws them again."));

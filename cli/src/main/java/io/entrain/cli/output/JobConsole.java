@@ -12,6 +12,9 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.Warning;
+import io.entrain.output.OutputCheck;
+import io.entrain.plot.FigureFiles;
+import io.entrain.plot.Format;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,14 +31,26 @@ import org.jspecify.annotations.Nullable;
 public class JobConsole implements JobListener, AutoCloseable {
   public final Screen screen;
   private final ProgressDisplay progress;
+  private final OutputCheck outputs;
   private final List<Warning> pending = new ArrayList<>();
   /** The warnings that only the log has so far, because the result is brief. */
   private final List<Warning> unseen = new ArrayList<>();
   private @Nullable StopSignal stop;
 
   public JobConsole(Screen screen) {
+    this(screen, null);
+  }
+
+  /** {@code figures}: the format in which the results are drawn; null: they are not. */
+  public JobConsole(Screen screen, @Nullable Format figures) {
     this.screen = screen;
     progress = new ProgressDisplay(screen);
+    outputs = figures == null ? OutputCheck.PLAIN : FigureFiles.check(figures);
+  }
+
+  @Override
+  public final OutputCheck outputs() {
+    return outputs;
   }
 
   /** Gives a job its context, once its console exists. */

@@ -57,7 +57,7 @@ public final class PerturbationOutput extends JobConsole {
 
   /** {@code figures}: their format; null: none are drawn. */
   public PerturbationOutput(Screen screen, Path directory, @Nullable Format figures) {
-    super(screen);
+    super(screen, figures);
     this.directory = directory;
     this.figures = figures;
   }

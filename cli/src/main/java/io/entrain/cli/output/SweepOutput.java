@@ -30,8 +30,8 @@ public final class SweepOutput extends JobConsole {
   /** Names of the networks that an earlier sweep has completed. */
   private List<String> reused = List.of();
 
-  public SweepOutput(Screen screen, boolean initialiseOnly) {
-    super(screen);
+  public SweepOutput(Screen screen, boolean initialiseOnly, Format format) {
+    super(screen, format);
     this.initialiseOnly = initialiseOnly;
   }
 

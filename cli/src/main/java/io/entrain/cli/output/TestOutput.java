@@ -19,13 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the results of a test, and one line for each trial if there is no progress bar. */
 public final class TestOutput extends JobConsole {
-  public TestOutput(Screen screen) {
-    super(screen);
+  /** {@code figures}: their format; null: none are drawn. */
+  public TestOutput(Screen screen, @Nullable Format figures) {
+    super(screen, figures);
   }
 
   /** Runs and prints a test. {@code format}: of the figures; null: none are drawn. */
   public static void run(TestJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
-    try (TestOutput console = new TestOutput(screen)) {
+    try (TestOutput console = new TestOutput(screen, format)) {
       console.printAll(TestJob.run(request, contexts.of(console)), request.directory(), format);
     }
   }

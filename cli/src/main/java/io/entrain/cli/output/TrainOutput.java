@@ -4,6 +4,7 @@ import io.entrain.checkpoint.RestorePoint;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.TrainJob;
+import io.entrain.plot.Format;
 import io.entrain.provenance.Release;
 import io.entrain.report.PageServer;
 import io.entrain.simulation.Backend;
@@ -23,7 +24,12 @@ public class TrainOutput extends JobConsole {
 
   /** {@code command}: the command of a fit, which continues it and shows only validated loops; null if only training is asked for. */
   public TrainOutput(Screen screen, @Nullable String command) {
-    super(screen);
+    this(screen, command, null);
+  }
+
+  /** The same for a command that also draws figures in this format. */
+  TrainOutput(Screen screen, @Nullable String command, @Nullable Format figures) {
+    super(screen, figures);
     this.command = command;
   }
 

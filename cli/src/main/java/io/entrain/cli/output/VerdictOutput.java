@@ -62,7 +62,7 @@ public final class VerdictOutput extends JobConsole {
 
   /** {@code figures}: their format; null: none are drawn. */
   VerdictOutput(Screen screen, Path directory, @Nullable Format figures) {
-    super(screen);
+    super(screen, figures);
     this.directory = directory;
     this.figures = figures;
   }

@@ -22,6 +22,7 @@ import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.metrics.SpikeFormat;
+import io.entrain.output.OutputCheck;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.TimeOrigin;
@@ -168,6 +169,11 @@ final class JobStages {
     @Override
     public void report(JobEvent event) {
       output.report(event);
+    }
+
+    @Override
+    public OutputCheck outputs() {
+      return output.outputs();
     }
 
     @Override

@@ -190,6 +190,7 @@ final class RunJournal implements AutoCloseable {
 
   private void beginTraining(JournalActor.ShardsReady ready) {
     run.requireOwn();
+    TrainingJournal.requireOwnFiles(setup.directory());
     store.setExperiment(ready.experiment());
     candidates.first().ifPresent(store::requireSameExperiment);
     if (!earlierDigestsRead) {
