@@ -20,6 +20,7 @@ import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationFile;
+import io.entrain.perturbation.PerturbationNames;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
@@ -133,7 +134,7 @@ public final class PerturbJob {
   /** Names the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
   public static List<PerturbationChoice> plan(Request request, List<Path> folders, Reporter reporter) {
     Optional<RecordedTrials> recorded = RecordedTrials.in(request.directory().resolve(ExperimentFiles.RATES));
-    List<PerturbationChoice> choices = choices(request, recorded);
+    List<PerturbationChoice> choices = PerturbationNames.assign(choices(request, recorded), folders);
     OutputCheck check = TestJob.checkOfFolder(request.directory(), folderOf(request), reporter)
         .reading(Stream.of(request.file(), request.recording()).filter(Objects::nonNull).toList());
     for (Path folder : folders) {

@@ -35,6 +35,9 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{Nd}_]+");
 
+  /** A hyphen that does not stand between two letters or digits. */
+  private static final Pattern MINUS = Pattern.compile("(?<![\\p{L}\\p{Nd}])-|-(?![\\p{L}\\p{Nd}])");
+
   /** Mean times of an event in several tasks that differ by less are the same time. */
   private static final double SAME_MS = 20;
 
@@ -234,15 +237,22 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     return text == null ? null : (Double) Double.parseDouble(text);
   }
 
-  /** Name of the files with the results, without extension. It differs for different perturbations. */
+  /** Whether the name neither is empty nor follows from the change and from times after events. */
+  boolean isNamedByUser() {
+    String ofChange = fileName(change.text());
+    return !name.isEmpty() && !name.startsWith(ofChange + "-from-") && !name.startsWith(ofChange + "-to-")
+        && !(name.length() > LONGEST_NAME && name.startsWith(ofChange.substring(0, Math.min(ofChange.length(), LONGEST_NAME))));
+  }
+
+  /** Name of the files with the results, without extension. {@link PerturbationNames} makes it differ for different perturbations. */
   public String fileName() {
     return name.isEmpty() ? fileName(toString()) : name;
   }
 
   private static String fileName(String text) {
-    String words = text
+    String words = MINUS.matcher(text).replaceAll(" minus ").replace("+", " plus ")
         .replace("!=", " not ").replace("<=", " upto ").replace(">=", " from ").replace("<", " below ").replace(">", " above ")
-        .replace("&&", " and ").replace("||", " or ").replace("!", " not ").replace("%", " percent").replace(": -", " minus ");
+        .replace("&&", " and ").replace("||", " or ").replace("!", " not ").replace("%", " percent");
     String plain = words.replaceAll("[^\\p{L}\\p{Nd}._]+", "-").replaceAll("^-|-$", "");
     return plain.length() <= LONGEST_NAME
         ? plain

@@ -38,10 +38,14 @@ public final class PerturbationFile {
     if (choices.isEmpty()) {
       throw new ConfigException(file + ": has no perturbation; each row below the header is one");
     }
-    if (choices.stream().map(PerturbationChoice::fileName).distinct().count() < choices.size()) {
+    if (choices.stream().map(PerturbationFile::key).distinct().count() < choices.size()) {
       throw new ConfigException(file + ": two perturbations are the same or have the same name");
     }
     return choices;
+  }
+
+  private static String key(PerturbationChoice choice) {
+    return choice.isNamedByUser() ? choice.name() : choice.fileName() + " " + PerturbationNames.identity(choice);
   }
 
   private static PerturbationChoice choice(
