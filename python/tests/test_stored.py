@@ -149,7 +149,7 @@ class StoredResultsTest(unittest.TestCase):
             list(network.train(1, threads=1))
         with self.assertRaisesRegex(entrain.EntrainError, "test.h5 is stale.*entrain test"):
             network.results()
-        with self.assertRaisesRegex(entrain.EntrainError, "is stale.*entrain compare"):
+        with self.assertRaisesRegex(entrain.EntrainError, "is stale.*entrain fit"):
             network.predict()
         for same in (network, self.open_network()):
             with self.assertWarnsRegex(entrain.EntrainWarning, "is stale"):

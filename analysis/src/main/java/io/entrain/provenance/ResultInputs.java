@@ -4,9 +4,13 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
+import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.upgrade.EarlierResults;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -42,6 +46,18 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
   /** Reads the inputs of the comparison in a folder; empty if they are not stored. */
   public static Optional<ResultInputs> ofComparison(Path folder) {
     return ChecksummedJson.read(folder.resolve(COMPARISON_FILE)).map(ResultInputs::in);
+  }
+
+  /** Reads the inputs of the score of the fit in a data directory; empty if they are not stored. */
+  public static Optional<ResultInputs> ofFit(Path directory) {
+    Path file = directory.resolve(ProvenanceFile.FIT_SUMMARY);
+    try {
+      return Files.exists(file)
+          ? Optional.of(in(EarlierResults.fitSummary(JsonFields.parse(file, Files.readString(file)))))
+          : Optional.empty();
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
   }
 
   /** The width of the bins of the comparison in a folder, if it is stored. */

@@ -144,7 +144,9 @@ public final class StoredResults {
 
   /** The last comparison of a test with a recording. */
   public Optional<StoredResult> comparison() {
-    String commands = "%s, and then 'entrain compare %s %s'".formatted(testWithSpikes(), directoryWord, recordingWord);
+    String commands = selection.isPresent()
+        ? fitAgain()
+        : "%s, and then 'entrain compare %s %s'".formatted(testWithSpikes(), directoryWord, recordingWord);
     return find(COMPARISON).map(file -> {
       Optional<ResultInputs> inputs = ResultInputs.ofComparison(directory);
       WeightsId weights = inputs.map(ResultInputs::weights).orElseGet(this::comparedWeights);
@@ -172,7 +174,7 @@ public final class StoredResults {
   public Optional<StoredResult> fit() {
     return find(ProvenanceFile.FIT_SUMMARY).map(file -> {
       WeightsId weights = ResultInputs.in(EarlierResults.fitSummary(JsonFields.parse(file, text(file)))).weights();
-      return result(file, weights, stateOf(weights), "'entrain fit %s %s'".formatted(directoryWord, recordingWord));
+      return result(file, weights, stateOf(weights), fitAgain());
     });
   }
 
@@ -194,6 +196,10 @@ public final class StoredResults {
 
   private String testWithSpikes() {
     return "'entrain test " + directoryWord + " -n 100 --spikes all'";
+  }
+
+  private String fitAgain() {
+    return "'entrain fit %s %s'".formatted(directoryWord, recordingWord);
   }
 
   private String perturbAgain() {

@@ -11,10 +11,15 @@ import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.TestResults;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,6 +60,16 @@ public final class ComparisonTables {
 
   private static Optional<CsvTable> groups(List<VarianceShare> shares) {
     return shares.isEmpty() ? Optional.empty() : Optional.of(variance(shares));
+  }
+
+  /** Whether the table of the variances in a folder has exactly these results. */
+  public static boolean hasSameScores(Path directory, ComparisonResults results) {
+    Path file = directory.resolve("comparison-variance.csv");
+    try {
+      return Arrays.equals(Files.readAllBytes(file), variance(results.shares()).toString().getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
   }
 
   private static CsvTable variability(Variability variability) {

@@ -27,7 +27,6 @@ import io.entrain.coupling.SingleTrialScore;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
-import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.data.TrainingSet;
@@ -42,6 +41,8 @@ import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
+import io.entrain.output.OutputCheck;
+import io.entrain.output.ResultFiles;
 import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.ExpectedRates;
 import io.entrain.perturbation.InputChange;
@@ -80,12 +81,6 @@ public final class CompareJob {
 
   private static final int MAX_NAMES = 5;
   private static final String SAVE_SPIKES = "a test with `spikes` all creates it";
-
-  /** In the directory of a fit, this has a folder for each recording that other trials than the fit's own were compared with. */
-  private static final String OTHER_RECORDINGS = "comparisons";
-
-  /** There, this file names the folder of the last comparison. It is missing if that was the fit's own. */
-  private static final String LATEST = "latest";
 
   /**
    * What to compare.
@@ -155,20 +150,26 @@ public final class CompareJob {
   public static Result run(Request request, JobContext context) {
     RecordingFile recording = new RecordingFile(request.recording());
     IntFunction<Estimates> estimates = fold -> new Estimates(TrainingSet.of(recording, fold, List.of()));
-    return run(request, StoredNetwork.in(request.directory()), recording, estimates, context);
+    return run(request, StoredNetwork.in(request.directory()), recording, estimates, false, context);
   }
 
-  /** Runs as a step of a job that has opened the files of the request. {@code estimates}: those for a held-out fold. */
-  public static Result run(
+  /** Computes the score of a fit, and stores it in the data directory. {@code estimates}: those for a held-out fold. */
+  public static Result scoreFit(
       Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
+    return run(request, network, recording, estimates, true, context);
+  }
+
+  private static Result run(
+      Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, boolean isScoreOfFit,
+      JobContext context) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, network, recording, reporter);
       reporter.advanced(ComparedSessions.PHASE, 0, 1);
-      return request.perturbation() == null ? job.compareTest(estimates) : job.comparePerturbation(request.perturbation());
+      return request.perturbation() == null ? job.compareTest(estimates, isScoreOfFit) : job.comparePerturbation(request.perturbation());
     });
   }
 
-  private Result compareTest(IntFunction<Estimates> ofFold) {
+  private Result compareTest(IntFunction<Estimates> ofFold, boolean isScoreOfFit) {
     Path spikes = request.testFolder() == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.testFolder());
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording);
@@ -203,14 +204,18 @@ public final class CompareJob {
         parts.stream().map(SessionComparison::runaways).toList(), unverified ? "PSTH of the other folds" : "PSTH of the training trials",
         compared.effects(parts),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
-    Path folder = folder(provenance, inputs);
-    Optional<SingleTrialScore> singleTrials = renumbered || !folder.equals(directory)
+    ComparisonFolder choice = new ComparisonFolder(network, directory, request, inputs);
+    Path folder = folder(choice, results, isScoreOfFit);
+    outputs().require(directory, ResultFiles.COMPARISON_NOTES);
+    outputs().require(folder, ResultFiles.COMPARISON);
+    Directories.create(folder);
+    Optional<SingleTrialScore> singleTrials = !needsConnectivityCheck(folder, inputs.checkpointLoop(), heldOut)
         ? Optional.empty()
         : new SingleTrialCheck(network, estimates, recording, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.addAll(writeRates(compared, parts, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder, binMs));
-    markAsLatest(folder);
+    choice.markAsLatest(folder);
     return new Result(
         results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
         files, reporter.warnings());
@@ -251,31 +256,36 @@ public final class CompareJob {
     return List.of(smoothed, psths.get().write(folder, digest, weights));
   }
 
-  /** Where the tables belong. Those in the directory of a fit are its score, which other trials must not replace. */
-  private Path folder(Provenance provenance, ResultInputs inputs) {
-    if (provenance.selection() == null) {
+  /** Where the tables belong. */
+  private Path folder(ComparisonFolder choice, ComparisonResults results, boolean isScoreOfFit) {
+    if (isScoreOfFit) {
       return directory;
     }
-    boolean learned = recording.sessionIfConverted().isPresent() && LearnedRecording.isSame(network, recording);
-    Path folder =
-        learned && request.testFolder() == null ? directory : directory.resolve(OTHER_RECORDINGS).resolve(inputs.recordingSha256());
-    Directories.create(folder);
-    if (!learned) {
-      reporter.warn(
-          Warning.Kind.RECORDING,
-          "%s: is not the recording that the network has learned. The fit keeps its own score, and this comparison is in %s."
-              .formatted(recording, folder));
+    if (network.provenance().selection() == null) {
+      return choice.besideOthers();
     }
-    return folder;
+    if (isLearned()) {
+      return choice.besideFit(results);
+    }
+    reporter.warn(
+        Warning.Kind.RECORDING,
+        "%s: is not the recording that the network has learned. The fit keeps its own score, and this comparison is in %s."
+            .formatted(recording, choice.separate()));
+    return choice.separate();
   }
 
-  private void markAsLatest(Path folder) {
-    Path mark = directory.resolve(OTHER_RECORDINGS).resolve(LATEST);
-    if (folder.equals(directory)) {
-      Directories.remove(mark);
-    } else {
-      AtomicFile.writeText(mark, folder.getFileName() + "\n");
-    }
+  private boolean isLearned() {
+    return recording.sessionIfConverted().isPresent() && LearnedRecording.isSame(network, recording);
+  }
+
+  /** The connectivity check is stored for each checkpoint. Other comparisons add one, but do not change the one of a stored score. */
+  private boolean needsConnectivityCheck(Path folder, int loop, boolean heldOut) {
+    return !renumbered && (folder.equals(directory)
+        || heldOut && request.testFolder() == null && isLearned() && Identifiability.read(network).scoreOf(loop).isEmpty());
+  }
+
+  private OutputCheck outputs() {
+    return reporter.outputs().reading(List.of(recording.path()));
   }
 
   private Path spikesOfTestIn(Path folder) {
@@ -320,8 +330,8 @@ public final class CompareJob {
   /** Compares from the time on at which the trials of the perturbation differ from the learned ones. */
   private Result comparePerturbation(String name) {
     PerturbationChoice choice = PerturbationResultsFile.choice(directory, name);
-    Path folder = PerturbationResultsFile.folder(directory, choice);
-    Path spikes = spikesIn(folder, "test the perturbation again with `spikes` all");
+    Path home = PerturbationResultsFile.folder(directory, choice);
+    Path spikes = spikesIn(home, "test the perturbation again with `spikes` all");
     check(network.results().perturbation(spikes));
     ExpectedRates expected = ExpectedRates.of(network.directory(), choice);
     double fromMs = expected.fromMs();
@@ -345,6 +355,9 @@ public final class CompareJob {
         .orElse(ValueText.plain(fromMs) + " ms");
     Optional<String> period = Optional.of(choice + ": compared from " + start + " on");
     ResultInputs inputs = inputs(spikes, 0);
+    Path folder = new ComparisonFolder(network, home, request, inputs).besideOthers();
+    outputs().require(folder, ResultFiles.COMPARISON);
+    Directories.create(folder);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.add(inputs.writeForComparison(folder, binMs));
     return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());

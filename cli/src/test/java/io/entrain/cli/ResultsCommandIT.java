@@ -114,7 +114,9 @@ final class ResultsCommandIT {
     assertThat(states(network)).containsExactly("current", "current", "stale", "stale", "stale");
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isEmpty();
     succeed("compare", network, recording, "--format", "svg");
-    assertThat(states(network)).containsExactly("current", "current", "current", "stale", "stale");
+    assertThat(states(network)).containsExactly("current", "current", "stale", "stale", "stale");
+    succeed("fit", network, recording, "-t", 1, "--format", "svg");
+    assertThat(states(network)).containsExactly("current", "current", "current", "current", "stale");
   }
 
   @Test

@@ -174,7 +174,8 @@ record FitEvaluation(
       return Optional.empty();
     }
     CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
-    CompareJob.Result comparison = CompareJob.run(request, network, recording, heldOut -> estimates.of(heldOut, spec), reporter.context());
+    CompareJob.Result comparison =
+        CompareJob.scoreFit(request, network, recording, heldOut -> estimates.of(heldOut, spec), reporter.context());
     reporter.report(comparison);
     if (comparison.results().isPoorFit()) {
       reporter.warn(
