@@ -1,5 +1,6 @@
 """Experiments in data directories on this machine."""
 
+import contextlib
 import csv
 import itertools
 import json
@@ -17,6 +18,7 @@ from . import alignment, arguments, checkpoints, command, stored
 from .arguments import Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
+from .given_tables import given_table
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
@@ -88,13 +90,13 @@ class Experiment:
         An array is saved in the data directory, so that :meth:`sweep` can use it.
         """
         options["bin"] = arguments.time(bin)
-        with tempfile.TemporaryDirectory() as temporary:
+        with tempfile.TemporaryDirectory() as temporary, contextlib.ExitStack() as saved:
             # A directory without parameter file must be empty.
             folder = self.directory if (self.directory / PARAMETERS).exists() else Path(temporary)
             for name, given in (("rates", rates), ("targets", targets)):
                 if isinstance(given, np.ndarray):
                     options["time_axis"] = "first"
-                    given = _save(folder / f"given-{name}.h5", given)
+                    given = saved.enter_context(given_table(folder / f"given-{name}.h5", given))
                 options[name] = given
             (report,) = command.run("init", self._ready(), *command.options(options))
         return report
@@ -440,12 +442,6 @@ def _number(text: str) -> object:
         return json.loads(text)
     except ValueError:
         return text
-
-
-def _save(file: Path, table: np.ndarray) -> Path:
-    with h5py.File(file, "w") as target:
-        target["table"] = table
-    return file
 
 
 def _column(name: str, texts: Iterable[str]) -> np.ndarray:

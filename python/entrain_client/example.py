@@ -6,6 +6,8 @@ import tempfile
 from pathlib import Path
 from typing import Optional, Tuple, Union
 
+import h5py
+
 from . import command
 from .command import EntrainError
 from .recordings import Recording, convert
@@ -25,6 +27,8 @@ def example_recording(
 
     >>> network = entrain.fit("my-network", entrain.example_recording())
     """
+    if os.path.exists(target) and os.path.getsize(target) and not _is_example(target):
+        raise EntrainError(f"{target}: is no earlier example, and is not replaced; give another file as target")
     with tempfile.TemporaryDirectory() as folder:
         command.run("example", Path(folder) / "example.h5")
         if window is None:
@@ -40,3 +44,10 @@ def example_recording(
     trials = {name: whole.trials[name] for name in ("start_time", "stop_time", "tone", "go", "side")}
     units = {name: whole.neurons[name] for name in ("area", "responds_to", "type")}
     return convert(trains, target, trials, units=units, align="tone", window=window, by="side", folds=5)
+
+
+def _is_example(file: Union[str, "os.PathLike[str]"]) -> bool:
+    if not h5py.is_hdf5(file):
+        return False
+    with h5py.File(file, "r") as source:
+        return "provenance" in source and "neurons/responds_to" in source

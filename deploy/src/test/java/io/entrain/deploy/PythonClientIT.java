@@ -99,6 +99,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldKeepFilesOfTheUser() throws IOException, InterruptedException {
+    assertThat(run(on(engine), python, TESTS.resolve("test_kept_files.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldRunVirtualExperiments() throws IOException, InterruptedException {
     assertThat(run(on(engine), python, TESTS.resolve("test_experiment.py").toString())).endsWith("OK\n");
   }
