@@ -100,7 +100,8 @@ final class ArchitectureTest {
   static final ArchRule shouldKeepLibrariesOutOfParameters =
       classes().that().resideInAPackage("io.entrain.config..")
           .should().onlyDependOnClassesThat()
-          .resideInAnyPackage("io.entrain.config..", "io.entrain.files", "java..", "com.typesafe.config..", "org.jspecify..");
+          .resideInAnyPackage(
+              "io.entrain.config..", "io.entrain.files", "io.entrain.upgrade", "java..", "com.typesafe.config..", "org.jspecify..");
 
   @ArchTest
   static final ArchRule shouldKeepHoconAndFilesOutOfRecordsOfParameters =
