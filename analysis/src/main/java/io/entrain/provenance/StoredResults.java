@@ -89,7 +89,7 @@ public final class StoredResults {
       String fitName = table.textOr("directory", row, "");
       Path fit = study.resolve(fitName);
       WeightsId weights = new WeightsId((int) loops[row], table.textOr(WeightsId.DIGEST, row, ""));
-      State state = Files.isDirectory(fit) ? in(fit).stateOf(weights) : State.STALE;
+      State state = Files.isDirectory(fit) && Refits.newest(fit).equals(fit) ? in(fit).stateOf(weights) : State.STALE;
       if (state != State.CURRENT) {
         String message = "%s describes %s in %s, which is not the current one there. To renew it, run %s."
             .formatted(SafeText.printable(name.toString()), network(weights), SafeText.printable(fitName), command);
