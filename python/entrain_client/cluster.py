@@ -23,18 +23,26 @@ _WAIT_S = 15
 _RETRY_S = 60
 
 
-def connect(url: "str | Iterable[str] | None" = None, token: Union[str, Path, None] = None, ca: Union[str, Path, None] = None) -> "Cluster":
+def connect(
+    url: "str | Iterable[str] | None" = None,
+    token: Union[str, Path, None] = None,
+    ca: Union[str, Path, None] = None,
+    *,
+    insecure: bool = False,
+) -> "Cluster":
     """Connects to a cluster.
 
     ``url``: the API address of a node, such as ``http://127.0.0.1:25580``, or several, which are tried in this order (default:
     $ENTRAIN_ADDRESS, or port 25580 of this machine). ``token``: the access token, or the path of its file (default: $ENTRAIN_TOKEN, or
-    ~/.entrain/token). ``ca``: file ``ca.pem`` of the cluster, for https addresses (default: $ENTRAIN_CA).
+    ~/.entrain/token). ``ca``: file ``ca.pem`` of the cluster, for https addresses (default: $ENTRAIN_CA). ``insecure``: allow
+    ``http://`` for other machines, in a network in which you trust everyone (default: if $ENTRAIN_INSECURE is 1).
     """
     url = url or os.environ.get("ENTRAIN_ADDRESS") or "http://127.0.0.1:25580"
     token = token or Path(os.environ.get("ENTRAIN_TOKEN") or Path.home() / ".entrain" / "token")
     ca = ca or os.environ.get("ENTRAIN_CA")
     context = ssl.create_default_context(cafile=ca) if ca else None
-    cluster = Cluster(url.split(",") if isinstance(url, str) else url, _secret(token), context, ca)
+    insecure = insecure or os.environ.get("ENTRAIN_INSECURE") == "1"
+    cluster = Cluster(url.split(",") if isinstance(url, str) else url, _secret(token), context, ca, insecure)
     cluster.nodes()  # reports a wrong address or token here
     return cluster
 
@@ -52,8 +60,15 @@ def _secret(token: Union[str, Path]) -> str:
 class Cluster:
     """A cluster of nodes. Created by :func:`connect`."""
 
-    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext], ca: Union[str, Path, None] = None) -> None:
-        self._connection = Connection(addresses, token, context)
+    def __init__(
+        self,
+        addresses: Iterable[str],
+        token: str,
+        context: Optional[ssl.SSLContext],
+        ca: Union[str, Path, None] = None,
+        insecure: bool = False,
+    ) -> None:
+        self._connection = Connection(addresses, token, context, insecure)
         self._ca = None if ca is None else os.path.abspath(ca)
 
     def __repr__(self) -> str:
@@ -109,7 +124,8 @@ class Cluster:
         return Run(self, self.request("POST", "runs", body, key)["id"])
 
     def _transfer(self, *words: object) -> Record:
-        return transfer.run(transfer.Access(self._connection.addresses, self._connection.token, self._ca), *words)
+        connection = self._connection
+        return transfer.run(transfer.Access(connection.addresses, connection.token, self._ca, connection.insecure), *words)
 
     def submit_fit(
         self,

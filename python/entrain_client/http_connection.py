@@ -1,10 +1,12 @@
-"""Sends the requests of the control API to the nodes of a cluster."""
+"""Sends the requests of the control API. The token goes only to the given nodes, with TLS or within this machine."""
 
 import http.client
+import ipaddress
 import json
 import socket
 import ssl
 import urllib.error
+import urllib.parse
 import urllib.request
 from email.message import Message
 from typing import Callable, Iterable, Mapping, Optional, Set, TypeVar
@@ -24,13 +26,21 @@ class _OtherReleaseError(OSError):
     """A node has another release than this client."""
 
 
+class _NoRedirects(urllib.request.HTTPRedirectHandler):
+    """Python would send the token to any address that a redirect names."""
+
+    def redirect_request(self, *_: object) -> None:
+        raise EntrainError("the server redirects the request, which no node does; give the address of a node")
+
+
 class Connection:
     """Tries the nodes one after the other until one answers, and a silent one twice. The one that has answered last comes first."""
 
-    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext]) -> None:
+    def __init__(self, addresses: Iterable[str], token: str, context: Optional[ssl.SSLContext], insecure: bool) -> None:
         self.addresses = [address.strip().rstrip("/") for address in addresses]
         self.token = token
-        self._context = context
+        self.insecure = insecure
+        self._openers = {address: _opener(address, context, insecure) for address in self.addresses}
         self._same_release: Set[str] = set()
         self._answered = False
 
@@ -71,7 +81,7 @@ class Connection:
 
     def _open(self, address: str, request: urllib.request.Request) -> http.client.HTTPResponse:
         try:
-            response: http.client.HTTPResponse = urllib.request.urlopen(request, timeout=_TIMEOUT_S, context=self._context)
+            response: http.client.HTTPResponse = self._openers[address].open(request, timeout=_TIMEOUT_S)
         except urllib.error.HTTPError as e:
             if e.code == 404 or "Entrain-Release" in e.headers:  # errors of the HTTP server itself name no release
                 self._require_same_release(address, e.headers, e.close)
@@ -87,6 +97,30 @@ class Connection:
             self._same_release.discard(address)
             raise _OtherReleaseError("is a node of an earlier release, or no node" if release is None else f"has release {release}")
         self._same_release.add(address)
+
+
+def _opener(address: str, context: Optional[ssl.SSLContext], insecure: bool) -> urllib.request.OpenerDirector:
+    """Checks an address without a connection or a name lookup. Only connections with TLS to other machines may use a proxy."""
+    try:
+        url = urllib.parse.urlsplit(address)
+    except ValueError:
+        url = None
+    if url is None or url.scheme not in ("http", "https") or not url.hostname or "@" in url.netloc:
+        raise EntrainError(f"url = {address!r}: must be http://HOST:PORT or https://HOST:PORT")
+    tls, loopback = url.scheme == "https", _is_loopback(url.hostname)
+    if not (tls or loopback or insecure):
+        raise EntrainError(
+            f"{address}: the token and your data would cross the network unencrypted; use https://, or 127.0.0.1 for a node on this "
+            "machine. If the nodes run with --insecure in a network that you trust, add insecure=True, or set ENTRAIN_INSECURE=1")
+    proxies = urllib.request.ProxyHandler(None if tls and not loopback else {})
+    return urllib.request.build_opener(proxies, _NoRedirects(), urllib.request.HTTPSHandler(context=context))
+
+
+def _is_loopback(host: str) -> bool:
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"
 
 
 def _release() -> str:

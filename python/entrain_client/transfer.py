@@ -20,6 +20,7 @@ class Access(NamedTuple):
     addresses: Sequence[str]
     token: str
     ca: Optional[str]
+    insecure: bool
 
 
 def has_engine() -> bool:
@@ -37,5 +38,5 @@ def run(access: Access, *words: object) -> Record:
         token = Path(folder) / "token"
         with open(os.open(token, os.O_WRONLY | os.O_CREAT, 0o600), "w", encoding="ascii") as file:
             file.write(access.token + "\n")
-        options = command.options({"address": ",".join(access.addresses), "token": token, "ca": access.ca})
+        options = command.options({"address": ",".join(access.addresses), "token": token, "ca": access.ca, "insecure": access.insecure})
         return command.follow(*words, *options)[-1]

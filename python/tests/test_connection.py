@@ -1,6 +1,7 @@
 """Tests of the connection to a cluster. They need no node, but start servers of their own on this machine."""
 
 import http.server
+import os
 import socket
 import threading
 import unittest
@@ -59,6 +60,32 @@ class ConnectionTest(unittest.TestCase):
         (other, refused), (own, accepted) = self.server({}), self.server()
         entrain.Cluster([other, own], "secret", None).remove("data")
         self.assertEqual((refused, accepted[-1]), ([("GET", None)], ("POST", "Bearer secret")))
+
+    def test_gives_the_token_to_no_proxy(self) -> None:
+        (proxy, proxied), (node, direct) = self.server(), self.server()
+        variables = {name: proxy for kind in ("http", "https", "all") for name in (f"{kind}_proxy", f"{kind.upper()}_PROXY")}
+        with mock.patch.dict(os.environ, variables, clear=True):
+            entrain.connect(node, "secret")
+            self.assertRaises(entrain.EntrainError, entrain.connect, node.replace("http", "https"), "secret")
+        self.assertEqual((proxied, direct), ([], [("GET", "Bearer secret")]))
+
+    def test_follows_no_redirect(self) -> None:
+        other, requests = self.server()
+        with self.assertRaisesRegex(entrain.EntrainError, "redirects"):
+            entrain.connect(self.server({"Location": other}, 302)[0], "secret")
+        self.assertEqual(requests, [])
+
+    @mock.patch.dict(os.environ, {"http_proxy": "http://127.0.0.1:1"}, clear=True)
+    @mock.patch("socket.create_connection", side_effect=ConnectionRefusedError)
+    def test_uses_plain_http_for_another_machine_only_if_the_network_is_trusted(self, connected: mock.Mock) -> None:
+        for host in ("192.0.2.1", "n1.example", "127.0.0.1.example", "localhost.example", "[2001:db8::1]", "0.0.0.0"):
+            with self.assertRaisesRegex(entrain.EntrainError, "unencrypted.*insecure=True"):
+                entrain.connect(["http://localhost:1", f"HTTP://{host}:1"], "secret")
+        connected.assert_not_called()
+        self.assertRaisesRegex(entrain.EntrainError, "no node answers", entrain.connect, "http://n1.example:2", "secret", insecure=True)
+        os.environ["ENTRAIN_INSECURE"] = "1"
+        self.assertRaisesRegex(entrain.EntrainError, "no node answers", entrain.connect, "http://n1.example:2", "secret")
+        self.assertEqual([call.args[0] for call in connected.call_args_list], [("n1.example", 2)] * 2)
 
 
 if __name__ == "__main__":

@@ -43,9 +43,19 @@ public final class ClusterClient {
    * @param addresses API addresses of nodes, in the order in which they are tried
    * @param token file with the access token
    * @param authority file {@code ca.pem} of the cluster, for https addresses; otherwise null
+   * @throws io.entrain.config.ConfigException if an address has {@code http://} and is not a loopback address
    */
   public static ClusterClient connect(List<URI> addresses, Path token, @Nullable Path authority) {
-    ControlClient client = ControlClient.of(addresses, token, authority);
+    TokenTransport.requireConfidential(addresses, "call ClusterClient.connectInsecure");
+    return of(ControlClient.of(addresses, token, authority));
+  }
+
+  /** Connects to nodes that run with {@code --insecure}. Everybody in the network can then read the token and the data. */
+  public static ClusterClient connectInsecure(List<URI> addresses, Path token) {
+    return of(ControlClient.of(addresses, token, null));
+  }
+
+  private static ClusterClient of(ControlClient client) {
     client.get("/api/v1/nodes"); // reports a wrong address or token here
     return new ClusterClient(client, text -> System.getLogger(ClusterClient.class.getName()).log(System.Logger.Level.INFO, text));
   }

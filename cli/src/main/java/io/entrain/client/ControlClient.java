@@ -16,9 +16,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.URL;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +121,7 @@ public final class ControlClient {
   /**
    * Creates a client. Does blocking I/O.
    *
-   * @param addresses API addresses of nodes, as {@code http://HOST:PORT}, in the order in which they are tried
+   * @param addresses API addresses of nodes, in the order in which they are tried. The caller checks them with {@link TokenTransport}
    * @param token file with the access token
    * @param authority file with the certificate of the cluster's authority; null for addresses without TLS
    */
@@ -332,7 +334,9 @@ public final class ControlClient {
 
   /** Sends a request to one node. The JDK's newer client takes several times as long for its first request. */
   private Answer exchange(URI address, Request request) throws IOException {
-    HttpURLConnection connection = (HttpURLConnection) address.resolve(request.path).toURL().openConnection();
+    URL url = address.resolve(request.path).toURL();
+    HttpURLConnection connection =
+        (HttpURLConnection) (TokenTransport.allowsProxy(address) ? url.openConnection() : url.openConnection(Proxy.NO_PROXY));
     if (trust != null && connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(trust.sockets());
     }
@@ -367,11 +371,14 @@ public final class ControlClient {
     if (status >= OK && status < REDIRECT) {
       return;
     }
+    if (status < BAD_REQUEST) {
+      throw new ControlException(Kind.BAD_INPUT, "the server redirects the request, which no node does; give the address of a node");
+    }
     String detail = detail(answer);
     throw switch (status) {
       case UNAUTHORISED, FORBIDDEN -> new ControlException(Kind.NOT_AUTHORISED, detail);
       case NOT_FOUND, CONFLICT -> new ControlException(Kind.REFUSED, detail);
-      default -> new ControlException(status >= BAD_REQUEST ? Kind.BAD_INPUT : Kind.REFUSED, detail);
+      default -> new ControlException(Kind.BAD_INPUT, detail);
     };
   }
 

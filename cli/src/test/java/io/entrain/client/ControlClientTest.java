@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -37,10 +38,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the client with servers that give prepared answers. */
+@Isolated("a test replaces the proxy selector of the JVM")
 class ControlClientTest {
   private final List<HttpServer> servers = new ArrayList<>();
 
@@ -221,6 +224,34 @@ class ControlClientTest {
   @CsvSource({"1.2.0, 1.2.0, true", "1.2.0, 1.3.0, false", "1.2.0, , false", "(development), 1.2.0, true", "1.2.0, (development), true"})
   void shouldUseOnlyNodesOfItsOwnRelease(String client, String node, boolean usable) {
     assertThat(ReleaseHeader.matches(client, node)).isEqualTo(usable);
+  }
+
+  /** The selector is what the JVM makes of properties such as {@code http.proxyHost} and {@code java.net.useSystemProxies}. */
+  @Test
+  void shouldGiveTheTokenToNoProxy() throws IOException {
+    Stub proxy = answering(200, "{}");
+    Stub node = answering(200, "{}");
+    ProxySelector before = ProxySelector.getDefault();
+    ProxySelector.setDefault(ProxySelector.of(servers.getFirst().getAddress()));
+    try {
+      client(node.address()).get("/x");
+    } finally {
+      ProxySelector.setDefault(before);
+    }
+    assertThat(proxy.requests()).isEmpty();
+    assertThat(node.requests()).hasSize(1);
+  }
+
+  @Test
+  void shouldFollowNoRedirect() throws IOException {
+    Stub other = answering(200, "{}");
+    HttpServer server = StubNode.serving(exchange -> {
+      exchange.getResponseHeaders().add("Location", other.address());
+      exchange.sendResponseHeaders(302, -1);
+    });
+    servers.add(server);
+    assertThatThrownBy(() -> client("http://127.0.0.1:" + server.getAddress().getPort()).get("/x")).hasMessageContaining("redirects");
+    assertThat(other.requests()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.entrain.cli.cluster;
 
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.client.ControlClient;
+import io.entrain.client.TokenTransport;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.config.ConfigException;
@@ -19,6 +20,7 @@ class ClusterConnection {
   private static final String ADDRESS_VARIABLE = "ENTRAIN_ADDRESS";
   private static final String TOKEN_VARIABLE = "ENTRAIN_TOKEN";
   private static final String AUTHORITY_VARIABLE = "ENTRAIN_CA";
+  private static final String INSECURE_VARIABLE = "ENTRAIN_INSECURE";
   private static final String DEFAULT_ADDRESS = "http://127.0.0.1:25580";
   private static final String HOW_TO_START =
       "\nno cluster was found on this machine; to use another one, give its --address and --token"
@@ -28,7 +30,7 @@ class ClusterConnection {
       names = "--address",
       paramLabel = "URL",
       split = ",",
-      description = "API address of a node, http://HOST:PORT. Several, separated by commas, are tried in order (default: "
+      description = "API address of a node, https://HOST:PORT. Several, separated by commas, are tried in order (default: "
           + "$ENTRAIN_ADDRESS, or port 25580 of this machine).")
   private @Nullable List<String> addresses;
 
@@ -41,10 +43,19 @@ class ClusterConnection {
   @Option(names = "--ca", paramLabel = "FILE", description = "File ca.pem of the cluster, for https addresses (default: $ENTRAIN_CA).")
   private @Nullable Path authority;
 
+  @Option(
+      names = "--insecure",
+      description = "Allow http:// for other machines. Only for networks in which you trust everyone (default: if $ENTRAIN_INSECURE is 1).")
+  private boolean insecure;
+
   /** Creates the client that the options describe. */
   public final ControlClient connect(CommandSpec spec) {
     String advice = addresses == null && value(spec, ADDRESS_VARIABLE).isBlank() ? HOW_TO_START : "";
-    return ControlClient.of(addresses(spec), token(spec, token), given(spec, authority, AUTHORITY_VARIABLE).orElse(null), advice);
+    List<URI> nodes = addresses(spec);
+    if (!insecure && !value(spec, INSECURE_VARIABLE).equals("1")) {
+      TokenTransport.requireConfidential(nodes, "add --insecure, or set " + INSECURE_VARIABLE + "=1");
+    }
+    return ControlClient.of(nodes, token(spec, token), given(spec, authority, AUTHORITY_VARIABLE).orElse(null), advice);
   }
 
   /** File with the token of the cluster. {@code option}: the file that the user has named. */

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "  entrain submit my-data --until 1000                 the same for the first start and after an interruption",
       "  entrain submit my-data -n 1000 --as my-data-2       if the cluster has another my-data",
       "  entrain submit large-data -n 100 --init",
-      "  entrain submit my-data -n 1000 -r latest --wait --address http://n1:25580,http://n2:25580"
+      "  entrain submit my-data -n 1000 -r latest --wait --address https://n1:25580 --ca ca.pem"
     })
 public final class SubmitCommand extends ClientCommand {
   @Mixin

@@ -22,7 +22,7 @@ public final class SubmitOptions extends ClusterConnection {
   public static final String HEADING = "%nOn a cluster:%n";
 
   private static final List<String> ONLY_WITH_SUBMIT =
-      List.of("--wait", "--as", "--nodes", "--priority", "--key", "--address", "--token", "--ca");
+      List.of("--wait", "--as", "--nodes", "--priority", "--key", "--address", "--token", "--ca", "--insecure");
   private static final List<String> ONLY_WITHOUT_SUBMIT = List.of("--threads", "--gpu", "--progress");
 
   @Option(

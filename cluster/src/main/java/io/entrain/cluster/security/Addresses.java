@@ -7,6 +7,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -74,6 +75,12 @@ public final class Addresses {
       // reported below
     }
     throw refuse(source, text, "must be http://HOST:PORT or https://HOST:PORT");
+  }
+
+  /** Whether a URL names this machine by a loopback address or as {@code localhost}. Looks no name up. */
+  public static boolean isLoopback(URI url) {
+    String host = Objects.requireNonNullElse(url.getHost(), "").replaceAll("^\\[|]$", "");
+    return host.equalsIgnoreCase("localhost") || address(host).filter(InetAddress::isLoopbackAddress).isPresent();
   }
 
   /** Checks a node name, which must be usable in messages, tables and URL paths. */
