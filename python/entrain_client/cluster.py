@@ -17,6 +17,7 @@ from . import arguments, command, http_download, http_upload, scan_request, tran
 from .command import EntrainError
 from .http_connection import Connection, NoNodeAnswersError
 from .record import Record
+from .token_file import read_token
 
 _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
 _WAIT_S = 15
@@ -33,9 +34,9 @@ def connect(
     """Connects to a cluster.
 
     ``url``: the API address of a node, such as ``http://127.0.0.1:25580``, or several, which are tried in this order (default:
-    $ENTRAIN_ADDRESS, or port 25580 of this machine). ``token``: the access token, or the path of its file (default: $ENTRAIN_TOKEN, or
-    ~/.entrain/token). ``ca``: file ``ca.pem`` of the cluster, for https addresses (default: $ENTRAIN_CA). ``insecure``: allow
-    ``http://`` for other machines, in a network in which you trust everyone (default: if $ENTRAIN_INSECURE is 1).
+    $ENTRAIN_ADDRESS, or port 25580 of this machine). ``token``: the access token, or the path of its private file (default:
+    $ENTRAIN_TOKEN, or ~/.entrain/token). ``ca``: file ``ca.pem`` of the cluster, for https addresses (default: $ENTRAIN_CA).
+    ``insecure``: allow ``http://`` for other machines, in a network in which you trust everyone (default: if $ENTRAIN_INSECURE is 1).
     """
     url = url or os.environ.get("ENTRAIN_ADDRESS") or "http://127.0.0.1:25580"
     token = token or Path(os.environ.get("ENTRAIN_TOKEN") or Path.home() / ".entrain" / "token")
@@ -50,10 +51,7 @@ def connect(
 def _secret(token: Union[str, Path]) -> str:
     path = Path(token)
     if isinstance(token, Path) or os.sep in str(token) or path.is_file():
-        try:
-            return path.expanduser().read_text(encoding="ascii").strip()
-        except OSError as e:
-            raise EntrainError(f"{path}: the token cannot be read: {e.strerror}") from None
+        return read_token(path.expanduser())
     return token
 
 

@@ -3,8 +3,10 @@
 import http.server
 import os
 import socket
+import tempfile
 import threading
 import unittest
+from pathlib import Path
 from typing import List, Mapping, Optional, Tuple
 from unittest import mock
 
@@ -68,6 +70,22 @@ class ConnectionTest(unittest.TestCase):
             entrain.connect(node, "secret")
             self.assertRaises(entrain.EntrainError, entrain.connect, node.replace("http", "https"), "secret")
         self.assertEqual((proxied, direct), ([], [("GET", "Bearer secret")]))
+
+    @unittest.skipIf(os.name == "nt", "Windows has no permission bits")
+    def test_uses_only_a_private_token_file(self) -> None:
+        node, requests = self.server()
+        with tempfile.TemporaryDirectory() as folder:
+            token = Path(folder, "token")
+            token.write_text("secret\n")
+            for permission in (0o644, 0o640, 0o602):
+                token.chmod(permission)
+                self.assertRaisesRegex(entrain.EntrainError, f"permission {permission:04o}.*chmod 0600", entrain.connect, node, str(token))
+            token.chmod(0o400)
+            with mock.patch("os.getuid", return_value=os.getuid() + 1):
+                self.assertRaisesRegex(entrain.EntrainError, "belongs to uid", entrain.connect, node, token)
+            self.assertEqual(requests, [])
+            entrain.connect(node, token)
+        self.assertEqual(requests, [("GET", "Bearer secret")])
 
     def test_follows_no_redirect(self) -> None:
         other, requests = self.server()
