@@ -106,13 +106,11 @@ def _last_name(path: str) -> str:
 
 def _existing(cluster: ControlApi, local: Path, name: str, there: Record, named: bool) -> str:
     """``named``: whether the user may have meant the directory of the nodes."""
-    differing = differences(cluster, local, name)
-    problem = f"the cluster has another network in {name} than {local} (they differ in {differing})"
-    if differing and (there.sent or not named):
-        raise EntrainError(f"{problem}; send yours under another name with send_as=NAME")
-    if differing:
-        warn(f"{problem}, and uses its own; to send yours, add send_as=NAME")
-    elif there.sent or not named:
+    if differing := differences(cluster, local, name):
+        raise EntrainError(
+            f"the cluster has another network in {name} than {local} (they differ in {differing}); "
+            "send yours under another name with send_as=NAME")
+    if there.sent or not named:
         warn(f"the cluster has {name} already, and uses its own copy; nothing is sent")
     return name
 

@@ -87,6 +87,15 @@ class ConnectionTest(unittest.TestCase):
             entrain.connect(node, token)
         self.assertEqual(requests, [("GET", "Bearer secret")])
 
+    @mock.patch("entrain_client.transfer.has_engine", return_value=False)
+    def test_refuses_to_submit_another_network_that_was_put_into_the_root(self, _: mock.Mock) -> None:
+        cluster = entrain.connect(self.server()[0], "secret")
+        there = entrain.Record(exists=True, sent=False, network={"entrain.conf": "another checksum"})
+        with tempfile.TemporaryDirectory() as folder, mock.patch.object(cluster, "request", return_value=there) as requested:
+            Path(folder, "entrain.conf").write_text("seed = 1")
+            self.assertRaisesRegex(entrain.EntrainError, "another network.*send_as", cluster.submit, folder, 1)
+        self.assertEqual({call.args[0] for call in requested.call_args_list}, {"GET"})
+
     def test_follows_no_redirect(self) -> None:
         other, requests = self.server()
         with self.assertRaisesRegex(entrain.EntrainError, "redirects"):

@@ -245,12 +245,9 @@ public final class DirectorySender {
       }
       return name;
     }
-    String problem = "the cluster has another network in " + name + " than " + local + " (they differ in " + differing + ")";
-    if (sent || !named) {
-      throw new ControlException(Kind.REFUSED, problem + "; send yours under another name with --as NAME");
-    }
-    listener.notice(problem + ", and uses its own; to send yours, add --as NAME");
-    return name;
+    throw new ControlException(
+        Kind.REFUSED, "the cluster has another network in %s than %s (they differ in %s); send yours under another name with --as NAME"
+            .formatted(name, local, differing));
   }
 
   private boolean hasEqual(String name, Path file) {

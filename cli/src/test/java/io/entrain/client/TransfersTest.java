@@ -8,7 +8,6 @@ import io.entrain.cluster.transfer.Parts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +18,6 @@ class TransfersTest implements TransferListener {
   private static final String OTHER_NETWORK = "200 {\"exists\": true, \"sent\": false, \"identity\": {}}";
 
   private List<String> requests = List.of();
-  private final List<String> notices = new ArrayList<>();
 
   @TempDir
   Path folder;
@@ -28,9 +26,7 @@ class TransfersTest implements TransferListener {
   public void advanced(String phase, long done, long total) {}
 
   @Override
-  public void notice(String text) {
-    notices.add(text);
-  }
+  public void notice(String text) {}
 
   /** A listing of files of three bytes. */
   private static String listing(String... names) {
@@ -85,9 +81,8 @@ class TransfersTest implements TransferListener {
   }
 
   @Test
-  void shouldPreferADirectoryThatWasPutIntoTheRootButSayThatItDiffers() throws IOException {
-    assertThat(provide(OTHER_NETWORK)).isEqualTo(folder.resolve("data").toString());
-    assertThat(notices).singleElement().asString().contains("uses its own", "--as");
+  void shouldRefuseIfAnotherNetworkOfThisNameWasPutIntoTheRoot() {
+    assertThatThrownBy(() -> provide(OTHER_NETWORK)).hasMessageContainingAll("the cluster has another network", "--as NAME");
   }
 
   @Test
