@@ -11,7 +11,7 @@ import java.util.stream.StreamSupport;
 
 /**
  * A data directory that a client has sent to a cluster. The paths in its provenance are those of another machine, and the client may have
- * chosen them freely, so they must not lead to hidden files or out of the root of the nodes.
+ * chosen them freely, so they must not lead to hidden files, to those of other people, or out of the root of the nodes.
  *
  * @param top the directory that was sent; it may have data directories in it
  */
@@ -40,9 +40,14 @@ public record SentDirectory(Path top) {
     try {
       Path real = file.startsWith(root) && Files.exists(file) ? file.toRealPath() : file;
       return real.startsWith(root)
-          && StreamSupport.stream(root.relativize(real).spliterator(), false).noneMatch(name -> name.toString().startsWith("."));
+          && StreamSupport.stream(root.relativize(real).spliterator(), false).noneMatch(name -> name.toString().startsWith("."))
+          && mayUse(Ownership.of(root, real));
     } catch (IOException _) {
       return false;
     }
+  }
+
+  private boolean mayUse(Ownership files) {
+    return files.owner().isEmpty() || Ownership.of(files.root(), top).owner().filter(files::admits).isPresent();
   }
 }

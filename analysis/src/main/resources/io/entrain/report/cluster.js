@@ -188,6 +188,7 @@ const Overview = ({ close }) => {
   }, []);
   const choose = run => {
     data = {};
+    setProblem("");
     sessionStorage.setItem("run", run);
     setChosen(run);
   };
@@ -208,5 +209,5 @@ const Overview = ({ close }) => {
     <${Warnings} nodes=${nodes} problems=${problems} />
     <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} />
     <${Nodes} nodes=${nodes} runs=${runs} caller=${caller} drain=${drain} />
-    <${Logs} />${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
+    ${caller.access === "command" && html`<${Logs} />`}${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
 };

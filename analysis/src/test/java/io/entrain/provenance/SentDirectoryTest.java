@@ -40,4 +40,17 @@ class SentDirectoryTest {
     Path inRoot = Files.createFile(real.resolve("root/shared.h5"));
     assertThat(recordingOf(sent, inRoot)).isEqualTo(inRoot);
   }
+
+  @Test
+  void shouldLeadToTheFileOfAnotherPersonOnlyIfItIsShared() throws IOException {
+    Path root = folder.toRealPath();
+    Path sent = Files.createDirectories(root.resolve("@anna/net"));
+    Files.createFile(sent.resolve(SentDirectory.MARK));
+    Path own = Files.createFile(Files.createDirectories(root.resolve("@anna/files")).resolve("own.h5"));
+    assertThat(recordingOf(sent, own)).isEqualTo(own);
+    Path foreign = Files.createFile(Files.createDirectories(root.resolve("@ben/study")).resolve("session.h5"));
+    assertThat(recordingOf(sent, foreign)).isEqualTo(sent.resolve("session.h5"));
+    Files.createFile(Files.createDirectory(Ownership.of(root, foreign).shares()).resolve("anna"));
+    assertThat(recordingOf(sent, foreign)).isEqualTo(foreign);
+  }
 }

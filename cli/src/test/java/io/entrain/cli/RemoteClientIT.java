@@ -73,6 +73,9 @@ class RemoteClientIT {
     assertThat(anna("status", "sent").out()).containsPattern("owner +anna").containsPattern("nodes +1");
 
     Path copy = laptop.resolve("copy");
+    assertThat(as("reader", ExitCode.NOT_AUTHORISED, "fetch", "@anna/sent", "--to", copy).err()).contains("belongs to anna", "share");
+    assertThat(copy).doesNotExist();
+    anna("share", "sent", "reader");
     as("reader", ExitCode.OK, "fetch", "@anna/sent", "--to", copy);
     assertThat(copy.resolve("my notes/a+b&c.bin")).hasBinaryContent(large);
     CommandRun.succeed("train", sent, "-n", 3, "--threads", 1);
@@ -159,7 +162,7 @@ class RemoteClientIT {
     as("ben", ExitCode.BAD_INPUT, "submit", "common");
     as("ben", ExitCode.FAILED, "fetch", "common", "--to", laptop.resolve("copy"));
     as("ben", ExitCode.OK, "submit", other, "-n", 1, "--init", "--wait", "--key", "monday");
-    assertThat(as("ben", ExitCode.FAILED, "fetch", "@anna/common", "--to", other, "--replace").err()).contains("another network");
+    assertThat(as("chief", ExitCode.FAILED, "fetch", "@anna/common", "--to", other, "--replace").err()).contains("another network");
     assertThat(host.resolve("root/@anna/common/entrain.conf")).hasSameTextualContentAs(data.resolve("entrain.conf"));
     assertThat(host.resolve("root/@ben/common/entrain.conf")).hasSameTextualContentAs(other.resolve("entrain.conf"));
 
@@ -189,7 +192,8 @@ class RemoteClientIT {
     as("token", ExitCode.OK, "submit", initialised("official"), "-n", 1, "--wait");
     as("ben", ExitCode.BAD_INPUT, "submit", "official");
     assertThat(as("ben", ExitCode.NOT_AUTHORISED, "submit", "@/official").err()).contains("the holder of the cluster's token");
-    as("ben", ExitCode.OK, "fetch", "@/official", "--to", laptop.resolve("copy"));
+    as("ben", ExitCode.NOT_AUTHORISED, "fetch", "@/official", "--to", laptop.resolve("copy"));
+    as("reader", ExitCode.OK, "fetch", "placed", "--to", laptop.resolve("copy"));
   }
 
   @Test

@@ -18,14 +18,14 @@ import picocli.CommandLine.Parameters;
     name = "access",
     description = {
       "Give a person access to a cluster, with a personal token.",
-      "The person may see all runs, submit runs, and control those runs, but not the runs of others.",
+      "The person may list all runs, and submit, control and fetch their own. The directories of others need 'entrain share'.",
       "The person is added to the file 'people' beside the token of the cluster. Copy it to the other nodes; it takes effect at once.",
       "The log of the nodes names the person for each change."
     },
     exitCodeList = {ExitCode.OK_TEXT, "1:there is no such person to remove", ExitCode.BAD_INPUT_TEXT},
     footerHeading = "%nExamples:%n",
     footer = {
-      "  entrain access anna --read --save anna.token        anna may see everything, but not change anything",
+      "  entrain access anna --read --save anna.token        anna may list runs, and fetch what is shared with her",
       "  entrain access ben                                  prints the token",
       "  entrain access anna --remove"
     })
@@ -36,7 +36,7 @@ public final class AccessCommand extends BaseCommand {
   @Option(names = "--read", description = "The person may not change anything.")
   private boolean read;
 
-  @Option(names = "--all", description = "The person may also control the runs of others, and drain nodes.")
+  @Option(names = "--all", description = "The person may also control and fetch the runs of others, and drain nodes.")
   private boolean all;
 
   @Option(

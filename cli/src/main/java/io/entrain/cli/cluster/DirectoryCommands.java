@@ -72,8 +72,8 @@ public final class DirectoryCommands {
   /** Shares a directory. */
   @Command(
       name = "share",
-      description = {"Let another person submit runs in one of your directories.",
-        "That person names it @YOU/DIR. Everybody can fetch it anyway."},
+      description = {"Let another person fetch one of your directories, and submit runs in it.",
+        "That person names it @YOU/DIR. A token of 'access --read' can only fetch it."},
       exitCodeList = "1:there is no such directory",
       footer = "  entrain share my-data ben")
   public static final class ShareDirectory extends ClientCommand {

@@ -3,6 +3,7 @@ package io.entrain.cluster.control;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import io.entrain.cluster.security.AccessList.Caller;
+import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.files.SafeText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +43,17 @@ record ApiRequest(HttpRequest http, Caller caller, Map<String, String> path, Map
       }
     }
     return query;
+  }
+
+  /**
+   * Checks that the caller has a token that controls all runs.
+   *
+   * @throws Problem with status 403, if not
+   */
+  void requireControlOfAll(String action) {
+    if (caller.level() != Level.COMMAND) {
+      throw Problem.of(403, caller.name() + " may not " + action + ": needs the token of the cluster, or one of 'access --all'");
+    }
   }
 
   String path(String name) {

@@ -16,6 +16,7 @@ import akka.stream.javadsl.Tcp;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.security.Addresses;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -72,11 +73,12 @@ public final class ApiServer {
     ResultsPage page = new ResultsPage(client, setup.roots(), "Entrain " + localNode.version(), files);
     Authentication authentication =
         new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
+    ReadableRuns readable = new ReadableRuns(client, new DirectoryOwners(setup.roots()), new FileWork(files));
     List<Route> routes =
         Routes.all(
             authentication, new RunHandlers(client, setup.roots(), files), new TransferHandlers(client, setup.roots(), files),
             new DirectoryHandlers(client, setup.roots(), files),
-            new EventStreams(client, setup.limits(), streams), page, metrics, localNode);
+            new EventStreams(readable, setup.limits(), streams), page, metrics, localNode);
     RequestFilter filter = new RequestFilter(system, routes, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
     ServerSettings settings = settings(ServerSettings.create(Adapter.toClassic(system)), setup.limits());
     FirstRequest.answer(system, settings, Flow.of(HttpRequest.class).mapAsync(1, filter::handle));

@@ -29,7 +29,7 @@ final class DirectoryHandlers {
     }
   }
 
-  /** Body of a request to let a person change a directory. {@code revoke}: to end this instead. */
+  /** Body of a request to let a person use a directory. {@code revoke}: to end this instead. */
   record SharingBody(String directory, String person, boolean revoke) {
     SharingBody {
       require("directory", directory);

@@ -5,18 +5,20 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.MediaTypes;
 import akka.japi.Pair;
+import akka.japi.pf.PFBuilder;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
-import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunEvent;
-import java.time.Duration;
+import io.entrain.cluster.security.AccessList.Caller;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +31,14 @@ final class EventStreams {
   private static final ByteString BEGIN = ByteString.fromString("retry: 2000\n\n");
   private static final ByteString HEARTBEAT = ByteString.fromString(": still here\n\n");
 
-  private final SchedulerClient scheduler;
+  private final ReadableRuns runs;
   private final Limits limits;
   private final SharedKillSwitch end;
   private final AtomicInteger open = new AtomicInteger();
 
   /** Creates the handler. {@code end} ends all streams. */
-  EventStreams(SchedulerClient scheduler, Limits limits, SharedKillSwitch end) {
-    this.scheduler = scheduler;
+  EventStreams(ReadableRuns runs, Limits limits, SharedKillSwitch end) {
+    this.runs = runs;
     this.limits = limits;
     this.end = end;
   }
@@ -45,14 +47,13 @@ final class EventStreams {
     String run = request.path("id");
     long after = after(request);
     requireFreeStream();
-    return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(run, replyTo))
-        .thenApply(_ -> response(run, after));
+    return runs.read(run, request.caller(), _ -> response(run, after, request.caller()));
   }
 
   CompletionStage<HttpResponse> ofAll(ApiRequest request) {
     long after = after(request);
     requireFreeStream();
-    return CompletableFuture.completedFuture(response(null, after));
+    return CompletableFuture.completedFuture(response(null, after, request.caller()));
   }
 
   private static long after(ApiRequest request) {
@@ -67,21 +68,21 @@ final class EventStreams {
     }
   }
 
-  private HttpResponse response(@Nullable String run, long after) {
+  private HttpResponse response(@Nullable String run, long after, Caller caller) {
     return HttpResponse.create()
-        .withEntity(HttpEntities.createChunked(MediaTypes.TEXT_EVENT_STREAM.toContentType(), source(run, after)));
+        .withEntity(HttpEntities.createChunked(MediaTypes.TEXT_EVENT_STREAM.toContentType(), source(run, after, caller)));
   }
 
   /** Counts a stream only when it starts, because a stream whose client has already gone never starts or ends. */
-  private Source<ByteString, ?> source(@Nullable String run, long after) {
+  private Source<ByteString, ?> source(@Nullable String run, long after, Caller caller) {
     return Source.lazySource(() -> {
       if (open.incrementAndGet() > limits.streams()) {
         open.decrementAndGet();
         return Source.single(problem(Problem.later("too many streams are open on this node")));
       }
       return Source.single(BEGIN)
-          .concat(events(run, after))
-          .recover(Throwable.class, () -> problem(Problem.later("the scheduler of runs does not answer; try again later")))
+          .concat(events(run, after, caller))
+          .recover(new PFBuilder<Throwable, ByteString>().matchAny(failure -> problem(endedBy(failure))).build())
           .keepAlive(limits.heartbeat(), () -> HEARTBEAT)
           .via(end.flow())
           .watchTermination((mat, done) -> {
@@ -91,14 +92,23 @@ final class EventStreams {
     });
   }
 
-  private Source<ByteString, NotUsed> events(@Nullable String run, long after) {
-    Duration waiting = limits.answer();
+  private static Problem endedBy(Throwable failure) {
+    return (failure instanceof CompletionException ? failure.getCause() : failure) instanceof Problem known && known.status() == 403
+        ? known
+        : Problem.later("the scheduler of runs does not answer; try again later");
+  }
+
+  private Source<ByteString, NotUsed> events(@Nullable String run, long after, Caller caller) {
     return Source.unfoldAsync(
-        after,
-        last -> scheduler.ask(
-            ControlProtocol.Events.class, replyTo -> new ControlProtocol.GetEvents(run, last, BATCH, waiting.toMillis(), replyTo), waiting)
-            .thenApply(reply -> Optional.of(Pair.create(lastOf(reply.events(), last), text(reply.events())))))
-        .filter(text -> !text.isEmpty());
+        after, last -> next(run, last, caller).thenApply(events -> Optional.of(Pair.create(lastOf(events, last), events))))
+        .mapAsync(1, events -> run == null ? runs.only(events, caller) : CompletableFuture.completedFuture(events))
+        .filter(events -> !events.isEmpty())
+        .map(EventStreams::text);
+  }
+
+  private CompletionStage<List<RunEvent>> next(@Nullable String run, long last, Caller caller) {
+    Supplier<CompletionStage<List<RunEvent>>> events = () -> runs.scheduler().events(run, last, BATCH, limits.answer());
+    return run == null ? events.get() : runs.await(run, caller, events);
   }
 
   private static long lastOf(List<RunEvent> events, long defaultNumber) {

@@ -3,9 +3,9 @@ package io.entrain.cluster.control;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
-import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.job.fit.DirectoryIdentity;
@@ -21,7 +21,7 @@ import java.util.concurrent.Executor;
 
 /** Shows runs, their results and the nodes in browsers. The page has no data; it asks the API for them with the token of the user. */
 final class ResultsPage {
-  private final SchedulerClient scheduler;
+  private final ReadableRuns readable;
   private final ConfinedRoots roots;
   private final ReportData data;
   private final Executor files;
@@ -32,7 +32,7 @@ final class ResultsPage {
    * @param files runs work that waits for files
    */
   ResultsPage(SchedulerClient scheduler, ConfinedRoots roots, String program, Executor files) {
-    this.scheduler = scheduler;
+    readable = new ReadableRuns(scheduler, new DirectoryOwners(roots), new FileWork(files));
     this.roots = roots;
     data = new ReportData(program);
     this.files = files;
@@ -46,21 +46,21 @@ final class ResultsPage {
             .addHeader(RawHeader.create("X-Frame-Options", "DENY")));
   }
 
-  /** The last warnings and errors of each node, also of lost ones. */
+  /** The last warnings and errors of each node, also of lost ones. They can quote the files of anybody. */
   CompletionStage<HttpResponse> logs(ApiRequest request) {
+    request.requireControlOfAll("read the logs of the nodes");
     return CompletableFuture.supplyAsync(() -> ApiJson.response(200, Map.of("logs", NodeLogs.read(roots))), files);
   }
 
   /** What the page shows of a run, from its data directory. */
   CompletionStage<HttpResponse> results(ApiRequest request) {
-    return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
-        .thenApplyAsync(reply -> {
-          try {
-            return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, results(reply.run()));
-          } catch (ConfigException e) {
-            throw Problem.of(409, e.getMessage());
-          }
-        }, files);
+    return readable.read(request.path("id"), request.caller(), run -> {
+      try {
+        return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, results(run));
+      } catch (ConfigException e) {
+        throw Problem.of(409, e.getMessage());
+      }
+    });
   }
 
   /** A cross-validation shows its folds. A job that has not created its network yet shows only its events. */

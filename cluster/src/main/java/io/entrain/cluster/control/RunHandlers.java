@@ -39,6 +39,7 @@ final class RunHandlers {
   private final SchedulerClient scheduler;
   private final DirectoryOwners owners;
   private final FileWork files;
+  private final ReadableRuns readable;
 
   /**
    * Body of a request to submit a run.
@@ -63,6 +64,7 @@ final class RunHandlers {
     this.scheduler = scheduler;
     owners = new DirectoryOwners(roots);
     this.files = new FileWork(files);
+    readable = new ReadableRuns(scheduler, owners, this.files);
   }
 
   CompletionStage<HttpResponse> submit(ApiRequest request) {
@@ -81,21 +83,24 @@ final class RunHandlers {
                 () -> withLocation(reply.created() ? 201 : 200, Routes.RUNS + "/" + reply.run().id(), shown(reply.run(), caller))));
   }
 
-  /** The submission with the paths that its caller means, if the caller may change that directory. */
+  /** The submission with the paths that its caller means, if the caller may use that directory and the files of the job. */
   private SubmitBody resolved(SubmitBody body, Caller caller) {
-    String directory = owners.resolve(body.directory(), caller);
-    if (caller.level() != Level.COMMAND) {
-      owners.requireChangeable(directory, caller);
-    }
+    String directory = owners.resolveAdmitted(body.directory(), caller);
     Job job = body.settings().job();
-    RunOptions settings = job == null ? body.settings() : RunOptions.of(job.withFiles(file -> owners.resolve(file, caller)));
+    RunOptions settings = job == null ? body.settings() : RunOptions.of(job.withFiles(file -> owners.resolveAdmitted(file, caller)));
     return new SubmitBody(directory, settings, body.priority(), body.nodes());
   }
 
-  /** A run with its directory named as the caller would. */
+  /** A run with its directory named as the caller would. The reason for its state can quote its files, so not everybody gets it. */
   private RunView shown(RunView run, Caller caller) {
+    RunView.Progress progress = run.progress();
+    if (!progress.reason().isEmpty() && !owners.admits(run.directory(), caller)) {
+      progress = new RunView.Progress(
+          progress.completedLoop(), progress.lastLoop(), progress.checkpointLoop(), progress.recoveries(), "", progress.lastLoopResult(),
+          progress.lastProgress());
+    }
     return new RunView(
-        run.id(), run.key(), owners.nameOf(run.directory(), caller), run.state(), run.priority(), run.settings(), run.progress(),
+        run.id(), run.key(), owners.nameOf(run.directory(), caller), run.state(), run.priority(), run.settings(), progress,
         run.times(), run.sharing(), run.jobProgress());
   }
 
@@ -142,10 +147,9 @@ final class RunHandlers {
     long after = request.number("after", 0, 0, Long.MAX_VALUE);
     int limit = (int) request.number("limit", MAX_LIMIT, 1, MAX_LIMIT);
     Duration wait = Duration.ofSeconds(request.number("wait", 0, 0, Limits.LONGEST_WAIT.toSeconds()));
-    return scheduler.ask(
-        ControlProtocol.Events.class,
-        replyTo -> new ControlProtocol.GetEvents(request.path("id"), after, limit, wait.toMillis(), replyTo),
-        wait).thenApply(reply -> ApiJson.response(200, Map.of("events", reply.events())));
+    String run = request.path("id");
+    return readable.await(run, request.caller(), () -> scheduler.events(run, after, limit, wait))
+        .thenApply(events -> ApiJson.response(200, Map.of("events", events)));
   }
 
   CompletionStage<HttpResponse> operate(OperationKind kind, ApiRequest request) {
@@ -171,9 +175,7 @@ final class RunHandlers {
   }
 
   CompletionStage<HttpResponse> drain(ApiRequest request) {
-    if (request.caller().level() != Level.COMMAND) {
-      throw Problem.of(403, request.caller().name() + " may not drain nodes: needs the token of the cluster, or one of 'access --all'");
-    }
+    request.requireControlOfAll("drain nodes");
     return scheduler.ask(ControlProtocol.Draining.class, replyTo -> new ControlProtocol.Drain(request.path("name"), replyTo))
         .thenApply(reply -> withLocation(202, Routes.NODES, Map.of("node", reply.node(), "status", "draining")));
   }

@@ -7,11 +7,14 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reply;
+import io.entrain.cluster.protocol.RunEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the scheduler of runs, which may be on another node. */
 final class SchedulerClient {
@@ -54,6 +57,13 @@ final class SchedulerClient {
     });
     scheduler.tell(request.apply(system.systemActorOf(receiver, "api-request-" + REQUESTS.incrementAndGet(), Props.empty())));
     return answer.thenApply(reply -> of(expected, reply));
+  }
+
+  /** The events after a number, of one run or of all. If there are none, the scheduler waits for one. */
+  CompletionStage<List<RunEvent>> events(@Nullable String run, long after, int limit, Duration waiting) {
+    return ask(
+        ControlProtocol.Events.class, replyTo -> new ControlProtocol.GetEvents(run, after, limit, waiting.toMillis(), replyTo), waiting)
+        .thenApply(ControlProtocol.Events::events);
   }
 
   private static <T extends Reply> T of(Class<T> expected, Reply reply) {

@@ -35,6 +35,7 @@ final class TransferHandlers {
   private final RootFiles root;
   private final DirectoryOwners owners;
   private final FileWork files;
+  private final ReadableRuns readable;
 
   /** {@code files}: runs work that waits for files. */
   TransferHandlers(SchedulerClient scheduler, ConfinedRoots roots, Executor files) {
@@ -44,12 +45,13 @@ final class TransferHandlers {
     root = new RootFiles(roots);
     owners = new DirectoryOwners(roots);
     this.files = new FileWork(files);
+    readable = new ReadableRuns(scheduler, owners, this.files);
   }
 
   CompletionStage<HttpResponse> directory(ApiRequest request) {
     String name = request.required("name");
     int loop = (int) request.number("loop", 0, 0, Integer.MAX_VALUE);
-    return files.run(() -> ApiJson.response(200, root.describe(owners.resolve(name, request.caller()), loop)));
+    return files.run(() -> ApiJson.response(200, root.describe(owners.resolveAdmitted(name, request.caller()), loop)));
   }
 
   CompletionStage<HttpResponse> offer(ApiRequest request) {
@@ -66,11 +68,7 @@ final class TransferHandlers {
     if (upload.replaces() == null) {
       return CompletableFuture.completedFuture(DirectoryOwners.ofCaller(upload.directory(), caller));
     }
-    return files.run(() -> {
-      String directory = owners.resolve(upload.directory(), caller);
-      owners.requireChangeable(directory, caller);
-      return directory;
-    }).thenCompose(
+    return files.run(() -> owners.resolveAdmitted(upload.directory(), caller)).thenCompose(
         directory -> scheduler.ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(directory, 1, replyTo))
             .thenApply(reply -> {
               reply.runs().stream().filter(run -> !run.state().ended()).findFirst().ifPresent(run -> {
@@ -123,7 +121,6 @@ final class TransferHandlers {
   }
 
   private CompletionStage<HttpResponse> inDirectoryOfRun(ApiRequest request, Function<String, HttpResponse> work) {
-    return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
-        .thenCompose(reply -> files.run(() -> work.apply(reply.run().directory())));
+    return readable.read(request.path("id"), request.caller(), run -> work.apply(run.directory()));
   }
 }

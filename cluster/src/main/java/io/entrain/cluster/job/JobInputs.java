@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * Checks what a job reads and where it writes, when it is submitted and again when it starts. Whoever has a token can fetch the directory
+ * Checks what a job reads and where it writes, when it is submitted and again when it starts. Whoever submits it can fetch the directory
  * of a job and read its messages, so a job must not reach hidden files, directories with other content, or anything outside the root.
  */
 public final class JobInputs {

@@ -45,11 +45,11 @@ public final class AccessList {
 
   /** What somebody may do. */
   public enum Level {
-    /** See everything. */
+    /** See the queue and the nodes, and read the directories that are shared with this person or have no owner. */
     READ,
     /** Also send directories, submit runs, and change these runs. */
     OWN,
-    /** Also change the runs of others, and drain nodes. */
+    /** Also use the directories and change the runs of others, read the logs of the nodes, and drain nodes. */
     COMMAND
   }
 

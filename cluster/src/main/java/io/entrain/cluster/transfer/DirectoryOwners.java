@@ -4,12 +4,15 @@ import io.entrain.cluster.security.AccessList;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
+import io.entrain.provenance.Ownership;
 import io.entrain.provenance.SentDirectory;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,17 +21,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns the directories of the root, and which one a name means. What a person sends or creates lies in the folder {@code @NAME}, and
- * that person need not write this. Directories of the cluster's token lie in the root itself, with a mark; people reach them as
- * {@code @/DIRECTORY}. All others have no owner. Does blocking I/O. Thread-safe.
+ * Who may use the directories of the root, by their {@link Ownership}, and which one a name means. People need not write the folder
+ * {@code @NAME} for their own directories, and reach those of the cluster's token as {@code @/DIRECTORY}. Does blocking I/O. Thread-safe.
  */
 public final class DirectoryOwners {
   private static final String PERSONAL = SentDirectory.PERSONAL;
   private static final String IN_ROOT = PERSONAL + "/";
-  /** Marks a directory of the cluster's token. */
-  private static final String OWNED = ".owned";
-  /** Has an empty file for each person who may change the directory besides its owner. */
-  private static final String WRITERS = ".writers";
 
   private final ConfinedRoots roots;
 
@@ -37,7 +35,7 @@ public final class DirectoryOwners {
    *
    * @param name as the caller names it
    * @param owner a person; empty: the cluster's token; null: nobody
-   * @param sharedWith the other people who may change it
+   * @param sharedWith the other people who may use it
    */
   public record Listed(String name, @Nullable String owner, long bytes, List<String> sharedWith) {}
 
@@ -59,8 +57,15 @@ public final class DirectoryOwners {
     if (caller.name().isEmpty() || first.startsWith(PERSONAL) || !FileTree.isName(first)) {
       return name;
     }
-    boolean common = Files.exists(root().resolve(first)) && !Files.exists(root().resolve(first).resolve(OWNED));
+    boolean common = Files.exists(root().resolve(first)) && owner(root().resolve(first)).isEmpty();
     return common && !Files.exists(root().resolve(ofCaller(first, caller))) ? name : ofCaller(plain, caller);
+  }
+
+  /** As {@link #resolve}, followed by {@link #requireAdmitted}. */
+  public String resolveAdmitted(String name, Caller caller) {
+    String resolved = resolve(name, caller);
+    requireAdmitted(resolved, caller);
+    return resolved;
   }
 
   /** The path of a new directory of a caller. */
@@ -79,32 +84,54 @@ public final class DirectoryOwners {
 
   /** The directory that was sent or created, and that is or contains this one. */
   private Path top(String directory) {
-    Path relative = root().relativize(roots.resolve(directory));
-    return root().resolve(relative.subpath(0, Math.min(relative.getNameCount(), relative.toString().startsWith(PERSONAL) ? 2 : 1)));
+    return Ownership.of(root(), roots.resolve(directory)).top();
   }
 
   private Optional<String> owner(Path top) {
-    String first = root().relativize(top).getName(0).toString();
-    return first.startsWith(PERSONAL)
-        ? Optional.of(first.substring(PERSONAL.length()))
-        : Optional.of("").filter(_ -> Files.exists(top.resolve(OWNED)));
+    return new Ownership(root(), top).owner();
+  }
+
+  /** Whether a caller may read a directory or a file, and change it if the token may change anything. {@code name}: any text. */
+  public boolean admits(String name, Caller caller) {
+    return closed(name, caller).isEmpty();
   }
 
   /**
-   * Checks that a caller may submit runs in a directory, or send files into it.
+   * Checks what {@link #admits} does.
    *
-   * @throws TransferException if it belongs to somebody who has not agreed
+   * @throws TransferException if the files belong to somebody who has not shared them
    */
-  public void requireChangeable(String directory, Caller caller) {
-    Path top = top(directory);
-    Optional<String> owner = owner(top).filter(name -> !name.equals(caller.name()));
-    if (owner.isPresent() && caller.level() != Level.COMMAND && !Files.exists(top.resolve(WRITERS).resolve(caller.name()))) {
+  public void requireAdmitted(String name, Caller caller) {
+    closed(name, caller).ifPresent(files -> {
       throw new TransferException(
           TransferException.Reason.FORBIDDEN,
-          "%s belongs to %s, who can let %s change it with 'entrain share'; or fetch it, and submit your own copy"
-              .formatted(
-                  nameOf(PortablePaths.text(root().relativize(top)), caller),
-                  owner.get().isEmpty() ? "the holder of the cluster's token" : owner.get(), caller.name()));
+          "%s belongs to %s, who can let %s use it with 'entrain share'".formatted(
+              SafeText.printable(nameOf(PortablePaths.text(root().relativize(files.top())), caller)),
+              SafeText.printable(files.owner().filter(owner -> !owner.isEmpty()).orElse("the holder of the cluster's token")),
+              caller.name()));
+    });
+  }
+
+  private Optional<Ownership> closed(String name, Caller caller) {
+    return caller.level() == Level.COMMAND
+        ? Optional.empty()
+        : located(name).map(path -> Ownership.of(root(), path)).filter(files -> !files.admits(caller.name()));
+  }
+
+  /** Where a name leads, after all links. Empty if that is not below the root, where no request can read anything. */
+  private Optional<Path> located(String name) {
+    try {
+      return new RootFiles(roots).file(name).or(() -> Optional.of(directoryOrLiteral(name))).filter(path -> path.startsWith(root()));
+    } catch (InvalidPathException _) {
+      return Optional.empty();
+    }
+  }
+
+  private Path directoryOrLiteral(String name) {
+    try {
+      return roots.resolve(name);
+    } catch (PathRefusedException _) {
+      return root().resolve(name).normalize();
     }
   }
 
@@ -118,7 +145,7 @@ public final class DirectoryOwners {
   }
 
   static void markForCluster(Path directory) {
-    AtomicFile.writeText(directory.resolve(OWNED), "");
+    AtomicFile.writeText(directory.resolve(Ownership.CLUSTER_MARK), "");
   }
 
   /**
@@ -139,11 +166,11 @@ public final class DirectoryOwners {
     return top;
   }
 
-  /** Lets a person change a directory of the caller, or no longer. */
+  /** Lets a person use a directory of the caller, or no longer. */
   public Listed share(String directory, Caller caller, String person, boolean allowed) {
     Path top = requireOwn(directory, caller);
     AccessList.requireName(person);
-    Path writers = top.resolve(WRITERS);
+    Path writers = new Ownership(root(), top).shares();
     if (allowed) {
       Directories.create(writers);
       AtomicFile.writeText(writers.resolve(person), "");
@@ -174,6 +201,6 @@ public final class DirectoryOwners {
   private Listed describe(Path top, Caller caller) {
     return new Listed(
         nameOf(PortablePaths.text(root().relativize(top)), caller), owner(top).orElse(null), FileTree.of(top).bytes(),
-        Directories.names(top.resolve(WRITERS)).stream().filter(FileTree::isName).sorted().toList());
+        Directories.names(new Ownership(root(), top).shares()).stream().filter(FileTree::isName).sorted().toList());
   }
 }

@@ -29,7 +29,7 @@ class RoutesTest {
 
   private static List<String> routes() {
     SchedulerClient scheduler = new SchedulerClient(null, null, NODE, Duration.ZERO);
-    EventStreams streams = new EventStreams(scheduler, Limits.DEFAULT, KillSwitches.shared("test"));
+    EventStreams streams = new EventStreams(new ReadableRuns(scheduler, null, null), Limits.DEFAULT, KillSwitches.shared("test"));
     try (MetricsPage metrics = new MetricsPage(scheduler, NODE, Path.of(""))) {
       return Routes
           .all(
@@ -56,11 +56,12 @@ class RoutesTest {
           query.add(parameter.get("name").asText());
         }
       }
+      boolean changes = operation.getKey().equals("post") && operation.getValue().path("responses").has("403");
       boolean open = operation.getValue().has("security") && operation.getValue().get("security").isEmpty();
       routes.add(
           describe(
               operation.getKey(), path.getKey(), query,
-              open ? Access.ANYBODY : operation.getValue().path("responses").has("403") ? Access.COMMAND : Access.READ));
+              open ? Access.ANYBODY : changes ? Access.COMMAND : Access.READ));
     }));
     return routes;
   }
