@@ -235,8 +235,8 @@ final class RunQueue {
   Submission submit(ControlProtocol.Submit submit) {
     RunRequest request = new RunRequest(
         new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
-    if (submit.settings().job() != null && request.owner().isEmpty()) {
-      new DirectoryOwners(roots).createForCluster(request.directory());
+    if (submit.settings().job() != null) {
+      new DirectoryOwners(roots).createForJob(request.directory(), request.owner());
     }
     return registry.submit(request, submit.priority(), Instant.now());
   }

@@ -19,7 +19,7 @@ import java.util.UUID;
  *
  * <p>Errors are {@link ConfigException}s that name the file but never show its content.
  */
-final class PrivateFile {
+public final class PrivateFile {
   private static final int MAX_BYTES = 1 << 20;
 
   private PrivateFile() {}
@@ -102,7 +102,7 @@ final class PrivateFile {
    *
    * @throws ConfigException if a folder cannot be created
    */
-  static void createFolders(Path folder) {
+  public static void createFolders(Path folder) {
     try {
       Files.createDirectories(folder, FileProtection.of(folder).privateFolder());
     } catch (IOException e) {

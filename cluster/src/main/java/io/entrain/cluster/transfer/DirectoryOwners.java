@@ -5,6 +5,7 @@ import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.PathRefusedException;
+import io.entrain.cluster.security.PrivateFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.PortablePaths;
@@ -135,12 +136,19 @@ public final class DirectoryOwners {
     }
   }
 
-  /** Creates the directory of a job of the cluster's token as one that belongs to it, unless it exists or lies in another one. */
-  public void createForCluster(String directory) {
+  /**
+   * Creates the directory of a job as a private one, if it is new and gets an owner.
+   *
+   * @param submitter a person; empty: the cluster's token, which becomes the owner of a directory outside of the folders of people
+   */
+  public void createForJob(String directory, String submitter) {
     Path top = top(directory);
-    if (!Files.exists(top) && owner(top).isEmpty()) {
-      Directories.create(top);
-      markForCluster(top);
+    boolean personal = owner(top).isPresent();
+    if (!Files.exists(top) && (personal || submitter.isEmpty())) {
+      PrivateFile.createFolders(top);
+      if (!personal) {
+        markForCluster(top);
+      }
     }
   }
 

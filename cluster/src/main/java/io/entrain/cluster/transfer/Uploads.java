@@ -2,6 +2,7 @@ package io.entrain.cluster.transfer;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.security.PrivateFile;
 import io.entrain.cluster.transfer.TransferException.Reason;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
@@ -177,6 +178,7 @@ public final class Uploads {
 
   private static void begin(Upload upload, Path folder) throws IOException {
     Files.createDirectories(folder.resolve(ARRIVED));
+    PrivateFile.createFolders(folder.resolve(FILES));
     for (Upload.SentFile each : upload.files()) {
       Path file = FileTree.resolve(folder.resolve(FILES), each.name());
       Files.createDirectories(Directories.of(file));
@@ -199,7 +201,7 @@ public final class Uploads {
     for (Path directory : paths.stream().map(Directories::of).distinct().toList()) {
       AtomicFile.forceDirectory(directory);
     }
-    Files.createDirectories(Directories.of(target));
+    PrivateFile.createFolders(Directories.of(target));
     RetryingFiles.move(files, target);
     AtomicFile.forceDirectory(Directories.of(target));
     discard(folder);

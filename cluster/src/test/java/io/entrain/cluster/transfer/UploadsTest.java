@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,5 +144,21 @@ class UploadsTest {
         .isInstanceOf(ConfigException.class).hasMessageContaining(message);
     assertThat(root.resolve("data")).doesNotExist();
     assertThat(root.resolve(".entrain/uploads")).isEmptyDirectory();
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void shouldKeepOtherAccountsOutOfWhatIsSentOrCreatedByAJob() throws IOException {
+    Upload upload = new Upload("data", List.of(file("a", TEXT)));
+    for (String directory : List.of("data", "@anna/data")) {
+      node().receive(node().offer(upload, directory, Instant.now()).id(), 0, TEXT);
+      node().offer(upload, directory, Instant.now());
+    }
+    DirectoryOwners owners = new DirectoryOwners(ConfinedRoots.of("root", List.of(root)));
+    owners.createForJob("@ben/fits/first", "ben");
+    owners.createForJob("fit", "");
+    for (String folder : List.of("data", "@anna", "@anna/data", "@ben", "@ben/fits", "fit")) {
+      assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(folder)))).as(folder).isEqualTo("rwx------");
+    }
   }
 }
