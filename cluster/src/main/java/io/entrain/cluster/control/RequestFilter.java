@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.event.LoggingAdapter;
 import akka.http.ParsingErrorHandler;
 import akka.http.javadsl.model.AttributeKeys;
+import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
@@ -16,6 +17,8 @@ import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
 import akka.stream.javadsl.Sink;
+import akka.stream.javadsl.Source;
+import akka.util.ByteString;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.control.Route.Access;
 import io.entrain.cluster.control.Route.Body;
@@ -42,7 +45,9 @@ import org.slf4j.LoggerFactory;
 final class RequestFilter {
   private static final Logger LOG = LoggerFactory.getLogger(RequestFilter.class);
   private static final int FORBIDDEN = 403;
-  private static final Caller ANYBODY = new Caller("", Level.READ);
+  /** How often a stream without data checks its token. */
+  private static final Duration STREAM_CHECK = Duration.ofSeconds(1);
+  private static final Caller ANYBODY = new Caller("", Level.READ, "");
   private static final List<HttpHeader> ALWAYS =
       List.of(
           RawHeader.create("Cache-Control", "no-store"), RawHeader.create("X-Content-Type-Options", "nosniff"),
@@ -93,16 +98,42 @@ final class RequestFilter {
       throw Problem.of(FORBIDDEN, caller.name() + " may read, but not change anything");
     }
     Map<String, String> query = ApiRequest.query(request, match.route());
-    CompletionStage<HttpResponse> response =
-        body(request, match.route())
-            .thenCompose(body -> match.route().handler().handle(new ApiRequest(request, caller, match.values(), query, body)));
+    CompletionStage<HttpResponse> response = body(request, match.route()).thenCompose(body -> {
+      if (!open && body.length > 0) {
+        authenticate(request, onAuthenticated); // a body can take minutes to arrive
+      }
+      return match.route().handler().handle(new ApiRequest(request, caller, match.values(), query, body));
+    });
     if (match.route().changes() && match.route().body() != Body.PART) {
       return response.whenComplete(
           (answer, failure) -> audit.changed(
               remote(request), caller.name(), description(request),
               failure == null ? answer.status().intValue() : problem(failure).status()));
     }
-    return open ? response.thenApply(answer -> answer.addHeader(CLOSE)) : response;
+    return response.thenApply(answer -> open ? answer.addHeader(CLOSE) : whileAuthenticated(request, answer));
+  }
+
+  /** A token can be removed while its request waits for events, or is answered by a stream. Nothing more is sent from then on. */
+  private HttpResponse whileAuthenticated(HttpRequest request, HttpResponse response) {
+    authenticate(request, () -> {});
+    if (!response.entity().isChunked()) {
+      return response;
+    }
+    // The entity is replaced, because one that is transformed stays open until its source has ended.
+    Source<ByteString, ?> data = response.entity().getDataBytes()
+        .keepAlive(STREAM_CHECK, ByteString::emptyByteString)
+        .takeWhile(_ -> isAuthenticated(request))
+        .filter(ByteString::nonEmpty);
+    return response.withEntity(HttpEntities.createChunked(response.entity().getContentType(), data));
+  }
+
+  private boolean isAuthenticated(HttpRequest request) {
+    try {
+      authentication.caller(request);
+      return true;
+    } catch (Problem _) {
+      return false;
+    }
   }
 
   /** Who sends a request. Others do not learn which paths exist. */

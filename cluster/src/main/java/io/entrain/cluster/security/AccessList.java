@@ -35,7 +35,7 @@ public final class AccessList {
   private final Path file;
   private final boolean followLinks;
   private @Nullable Object readVersion;
-  private List<Person> people = List.of();
+  private List<Caller> people = List.of();
 
   private AccessList(AccessToken token, Path file, boolean followLinks) {
     this.token = token;
@@ -53,12 +53,15 @@ public final class AccessList {
     COMMAND
   }
 
-  /** Who sends a request. {@code name}: empty for the token of the cluster. */
-  public record Caller(String name, Level level) {}
-
-  private record Person(Caller caller, String hash) {
-    String line() {
-      return caller.name() + " " + caller.level().name().toLowerCase(Locale.ROOT) + " " + hash;
+  /**
+   * Who sends a request.
+   *
+   * @param name empty for the token of the cluster
+   * @param tokenHash tells the token of a person from a later one of the same person; empty for the token of the cluster
+   */
+  public record Caller(String name, Level level, String tokenHash) {
+    private String line() {
+      return name + " " + level.name().toLowerCase(Locale.ROOT) + " " + tokenHash;
     }
   }
 
@@ -87,21 +90,20 @@ public final class AccessList {
    */
   public Optional<Caller> find(String presented) {
     if (token.matches(presented)) {
-      return Optional.of(new Caller("", Level.COMMAND));
+      return Optional.of(new Caller("", Level.COMMAND, ""));
     }
     byte[] hash = hash(presented).getBytes(StandardCharsets.US_ASCII);
     return people().stream()
-        .filter(person -> MessageDigest.isEqual(hash, person.hash().getBytes(StandardCharsets.US_ASCII)))
-        .map(Person::caller)
+        .filter(person -> MessageDigest.isEqual(hash, person.tokenHash().getBytes(StandardCharsets.US_ASCII)))
         .findFirst();
   }
 
-  /** Whether somebody who was found before still has access. */
+  /** Whether the token with which somebody was found is still valid. */
   public boolean includes(Caller caller) {
-    return caller.name().isEmpty() || people().stream().anyMatch(person -> person.caller().equals(caller));
+    return caller.name().isEmpty() || people().contains(caller);
   }
 
-  private synchronized List<Person> people() {
+  private synchronized List<Caller> people() {
     Object now = version(file);
     if (now == null) {
       people = List.of();
@@ -153,14 +155,14 @@ public final class AccessList {
    */
   public static void admitTo(Path file, String name, Level level, AccessToken created) {
     requireName(name);
-    List<Person> others = others(file, name);
-    others.add(new Person(new Caller(name, level), hash(created.reveal())));
+    List<Caller> others = others(file, name);
+    others.add(new Caller(name, level, hash(created.reveal())));
     write(file, others);
   }
 
   /** Removes a person. Returns false if the person is not in the list. */
   public static boolean dismissFrom(Path file, String name) {
-    List<Person> others = others(file, name);
+    List<Caller> others = others(file, name);
     if (!Files.exists(file) || others.size() == read(file).size()) {
       return false;
     }
@@ -168,28 +170,28 @@ public final class AccessList {
     return true;
   }
 
-  private static List<Person> others(Path file, String name) {
-    List<Person> people = new ArrayList<>(Files.exists(file) ? read(file) : List.of());
-    people.removeIf(person -> person.caller().name().equals(name));
+  private static List<Caller> others(Path file, String name) {
+    List<Caller> people = new ArrayList<>(Files.exists(file) ? read(file) : List.of());
+    people.removeIf(person -> person.name().equals(name));
     return people;
   }
 
-  private static void write(Path file, List<Person> people) {
+  private static void write(Path file, List<Caller> people) {
     StringBuilder text = new StringBuilder();
     people.forEach(person -> text.append(person.line()).append('\n'));
     PrivateFile.createFolders(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     PrivateFile.replace(file.toAbsolutePath(), text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static List<Person> read(Path file) {
-    List<Person> people = new ArrayList<>();
+  private static List<Caller> read(Path file) {
+    List<Caller> people = new ArrayList<>();
     for (String line : new String(PrivateFile.read(file, PrivateFile.Rule.TRUSTED), StandardCharsets.UTF_8).lines().toList()) {
       Matcher parts = LINE.matcher(line);
       if (!parts.matches()) {
         throw new ConfigException(
             file + ": line " + (people.size() + 1) + ": must be a name, 'read', 'own' or 'command', and the hash of a token");
       }
-      people.add(new Person(new Caller(parts.group(1), Level.valueOf(parts.group(2).toUpperCase(Locale.ROOT))), parts.group(3)));
+      people.add(new Caller(parts.group(1), Level.valueOf(parts.group(2).toUpperCase(Locale.ROOT)), parts.group(3)));
     }
     return people;
   }

@@ -26,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests who gets the data of a run. Each run has the name of the person in whose directory {@code study} it works. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -75,9 +78,10 @@ class ApiAccessTest {
       }
       return Behaviors.same();
     }));
+    Duration never = Duration.ofHours(1); // no limit may end a stream in place of the checks
     ApiServerSetup setup = new ApiServerSetup(
         "127.0.0.1", 0, AccessList.in(folder.resolve("people"), AccessToken.random()), new HostCheck("host", List.of()), Optional.empty(),
-        ConfinedRoots.of("root", List.of(root)), Limits.DEFAULT);
+        ConfinedRoots.of("root", List.of(root)), new Limits(never, never, never, never, never, 1 << 10, 64, 64));
     server = ApiServer.open(KIT.system(), scheduler, new NodeInTest(() -> true), setup).toCompletableFuture().join();
   }
 
@@ -195,5 +199,28 @@ class ApiAccessTest {
     share("ben", true);
     asked.replyTo().tell(events("anna"));
     assertThat(stream.join().body()).contains("belongs to anna").doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stream, 200", "runs/anna/stream, 200", "runs/anna/events?wait=20, 401"})
+  void shouldSendNothingAfterTheTokenIsRemoved(String path, int status) throws InterruptedException {
+    CompletableFuture<HttpResponse<String>> response = send(request("anna", path));
+    ControlProtocol.GetEvents asked = waiting.take();
+    AccessList.dismissFrom(folder.resolve("people"), "anna");
+    asked.replyTo().tell(events("anna"));
+    assertThat(response.join().statusCode()).isEqualTo(status);
+    assertThat(response.join().body()).doesNotContain("secret");
+  }
+
+  @Test
+  void shouldEndTheSilentStreamOfABrowserWhoseTokenIsReplaced() throws InterruptedException {
+    String login = "{\"token\": \"" + tokens.get("anna").reveal() + "\"}";
+    String cookie = send(request("session").header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(login)))
+        .join().headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+    CompletableFuture<HttpResponse<String>> stream = send(request("stream").header("Cookie", cookie));
+    waiting.take();
+    admit("anna", Level.OWN);
+    assertThat(stream.join().body()).doesNotContain("event:");
+    assertThat(send(request("stream").header("Cookie", cookie)).join().statusCode()).isEqualTo(401);
   }
 }

@@ -122,7 +122,7 @@ class RequestFilterTest {
 
   @Test
   void shouldAcceptTheCookieOfABrowserThatIsLoggedIn() {
-    Caller owner = new Caller("", Level.COMMAND);
+    Caller owner = new Caller("", Level.COMMAND, "");
     assertThat(send(inBrowser(HttpRequest.GET("/read"), owner)).status().intValue()).isEqualTo(200);
     RawHeader here = RawHeader.create("Origin", "http://localhost:25580");
     assertThat(send(inBrowser(HttpRequest.POST("/change"), owner).addHeader(here)).status().intValue()).isEqualTo(200);
@@ -132,7 +132,7 @@ class RequestFilterTest {
   @Test
   void shouldRefuseACommandFromAPageOfAnotherServer() {
     RawHeader other = RawHeader.create("Origin", "http://localhost:8000");
-    HttpRequest request = inBrowser(HttpRequest.POST("/change"), new Caller("", Level.COMMAND));
+    HttpRequest request = inBrowser(HttpRequest.POST("/change"), new Caller("", Level.COMMAND, ""));
     assertThat(send(request).status().intValue()).isEqualTo(403);
     assertThat(send(request.addHeader(other)).status().intValue()).isEqualTo(403);
     assertThat(handled).isEmpty();

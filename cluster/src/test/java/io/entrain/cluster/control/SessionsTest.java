@@ -7,7 +7,7 @@ import io.entrain.cluster.security.AccessList.Level;
 import org.junit.jupiter.api.Test;
 
 class SessionsTest {
-  private static final Caller ANNA = new Caller("anna", Level.READ);
+  private static final Caller ANNA = new Caller("anna", Level.READ, "");
 
   private long now;
   private final Sessions sessions = new Sessions(() -> now);

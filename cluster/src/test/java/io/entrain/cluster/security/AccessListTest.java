@@ -41,22 +41,24 @@ class AccessListTest {
   void shouldFindPeopleByTheirTokens() {
     AccessToken anna = admit("anna", Level.READ);
     AccessToken ben = admit("ben", Level.COMMAND);
-    assertThat(access.find(anna.reveal())).contains(new Caller("anna", Level.READ));
-    assertThat(access.find(ben.reveal())).contains(new Caller("ben", Level.COMMAND));
-    assertThat(access.find(token.reveal())).contains(new Caller("", Level.COMMAND));
+    assertThat(access.find(anna.reveal())).get().extracting(Caller::name, Caller::level).containsExactly("anna", Level.READ);
+    assertThat(access.find(ben.reveal())).get().extracting(Caller::name, Caller::level).containsExactly("ben", Level.COMMAND);
+    assertThat(access.find(token.reveal())).get().extracting(Caller::name, Caller::level).containsExactly("", Level.COMMAND);
     assertThat(access.find(AccessToken.random().reveal())).isEmpty();
   }
 
   @Test
   void shouldForgetADismissedPersonAndAnEarlierToken() {
     AccessToken first = admit("anna", Level.COMMAND);
-    assertThat(access.find(first.reveal())).isPresent();
+    Caller withFirst = access.find(first.reveal()).orElseThrow();
     AccessToken second = admit("anna", Level.COMMAND);
     assertThat(access.find(first.reveal())).isEmpty();
-    assertThat(access.includes(new Caller("anna", Level.COMMAND))).isTrue();
+    assertThat(access.includes(withFirst)).isFalse();
+    Caller withSecond = access.find(second.reveal()).orElseThrow();
+    assertThat(access.includes(withSecond)).isTrue();
     assertThat(AccessList.dismissFrom(folder.resolve("people"), "anna")).isTrue();
     assertThat(access.find(second.reveal())).isEmpty();
-    assertThat(access.includes(new Caller("anna", Level.COMMAND))).isFalse();
+    assertThat(access.includes(withSecond)).isFalse();
     assertThat(AccessList.dismissFrom(folder.resolve("people"), "anna")).isFalse();
   }
 
@@ -80,9 +82,9 @@ class AccessListTest {
     AccessList mounted = AccessList.in(Files.createSymbolicLink(folder.resolve("people"), Path.of("..data/people")), token);
     assertThat(mounted.find("x")).isEmpty();
     String anna = mount("anna", "rw-r--r--");
-    assertThat(mounted.find(anna)).contains(new Caller("anna", Level.OWN));
+    assertThat(mounted.find(anna)).get().extracting(Caller::name, Caller::level).containsExactly("anna", Level.OWN);
     assertThatThrownBy(() -> access.find(anna)).hasMessageContaining("is a symbolic link");
-    assertThat(mounted.find(mount("ben", "rw-r--r--"))).contains(new Caller("ben", Level.OWN));
+    assertThat(mounted.find(mount("ben", "rw-r--r--"))).get().extracting(Caller::name, Caller::level).containsExactly("ben", Level.OWN);
     assertThat(mounted.find(anna)).isEmpty();
     String carl = mount("carl", "rw-rw-r--");
     assertThatThrownBy(() -> mounted.find(carl)).hasMessageContaining("has permission 0664");
