@@ -34,8 +34,9 @@ def has_work(directory: Path) -> bool:
     return any((directory / name).is_file() for name in (PARAMETERS, *PLANS))
 
 
-def describe(cluster: ControlApi, name: str) -> Record:
-    return cluster.request("GET", "directory?" + urllib.parse.urlencode({"name": name}))
+def describe(cluster: ControlApi, name: str, loop: int = 0) -> Record:
+    """``loop``: the one after which ``digest`` describes the weights; 0: none."""
+    return cluster.request("GET", "directory?" + urllib.parse.urlencode({"name": name, "loop": loop}))
 
 
 def differences(cluster: ControlApi, local: Path, name: str) -> str:

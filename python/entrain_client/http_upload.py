@@ -8,6 +8,7 @@ import re
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Tuple
 
+from . import checkpoints
 from .alignment import fingerprint
 from .command import EntrainError, warn
 from .http_files import PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
@@ -110,9 +111,24 @@ def _existing(cluster: ControlApi, local: Path, name: str, there: Record, named:
         raise EntrainError(
             f"the cluster has another network in {name} than {local} (they differ in {differing}); "
             "send yours under another name with send_as=NAME")
+    if lacking := _lacking(cluster, local, name):
+        raise EntrainError(
+            f"the cluster's copy of {local} lacks {lacking}, and only the entrain command can update it; "
+            "send yours under another name with send_as=NAME")
     if there.sent or not named:
         warn(f"the cluster has {name} already, and uses its own copy; nothing is sent")
     return name
+
+
+def _lacking(cluster: ControlApi, local: Path, name: str) -> Optional[str]:
+    """What a run would miss in the cluster's copy of the same network."""
+    newest = checkpoints.find(local, "latest")
+    if newest and describe(cluster, name, newest["loop"]).digest != newest["weights_digest"]:
+        return f"your checkpoint of loop {newest['loop']}"
+    neurons = local / "neurons.csv"
+    if neurons.is_file() and describe(cluster, f"{name}/{neurons.name}").get("file") != fingerprint(neurons):
+        return f"your {neurons.name}"
+    return None
 
 
 def _send(cluster: ControlApi, local: Path, files: Dict[str, Path], name: str, origin: Optional[str]) -> None:

@@ -1,5 +1,6 @@
 """Tests of the connection to a cluster. They need no node, but start servers of their own on this machine."""
 
+import hashlib
 import http.server
 import os
 import socket
@@ -95,6 +96,19 @@ class ConnectionTest(unittest.TestCase):
             Path(folder, "entrain.conf").write_text("seed = 1")
             self.assertRaisesRegex(entrain.EntrainError, "another network.*send_as", cluster.submit, folder, 1)
         self.assertEqual({call.args[0] for call in requested.call_args_list}, {"GET"})
+
+    @mock.patch("entrain_client.transfer.has_engine", return_value=False)
+    def test_refuses_to_submit_without_the_engine_if_the_copy_of_the_cluster_is_behind(self, _: mock.Mock) -> None:
+        cluster = entrain.connect(self.server()[0], "secret")
+        there = entrain.Record(id="run", exists=True, sent=False, network={"entrain.conf": hashlib.sha256(b"").hexdigest()}, digest="")
+        with tempfile.TemporaryDirectory() as folder, mock.patch.object(cluster, "request", return_value=there):
+            Path(folder, "entrain.conf").touch()
+            Path(folder, "ckpt3.json").write_text('{"loop": 3, "weights_digest": "a1", "rank": 0, "sequence": 1, "revision": 0}')
+            self.assertRaisesRegex(entrain.EntrainError, "lacks your checkpoint of loop 3.*send_as", cluster.submit, folder, 1)
+            there["digest"] = "a1"
+            cluster.submit(folder, 1)
+            Path(folder, "neurons.csv").write_text("area\nA\n")
+            self.assertRaisesRegex(entrain.EntrainError, "lacks your neurons.csv", cluster.submit, folder, 1)
 
     def test_follows_no_redirect(self) -> None:
         other, requests = self.server()
