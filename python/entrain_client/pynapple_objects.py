@@ -22,14 +22,16 @@ def event_times(count: int, window_s: Tuple[float, float], gap_s: float, recorde
     return (end_s - begin_s + gap_s) * np.arange(count) - begin_s
 
 
-def _intervals(trials: Record, events_s: np.ndarray, window_s: Tuple[float, float]) -> Any:
-    """Columns that ``convert`` or pynapple would take for the limits of these intervals get other names."""
+def _intervals(trials: Record, events_s: np.ndarray, window_s: "Tuple[float, float] | np.ndarray") -> Any:
+    """``window_s`` may have a row for each trial. Columns that ``convert`` or pynapple would take for the limits get other names."""
     import pynapple
 
+    limits_s = np.round(events_s[:, None] + np.asarray(window_s), _DECIMALS)
     order = np.argsort(events_s)
+    order = order[limits_s[order, 0] < limits_s[order, 1]]
     own = Record(condition=trials.condition, event=events_s)
     columns = with_columns(own, trials, "recorded_", reserved=("start", "end", "start_time", "stop_time"))
-    starts, ends = (np.round(events_s[order] + time_s, _DECIMALS) for time_s in window_s)
+    starts, ends = limits_s[order, 0], limits_s[order, 1]
     return pynapple.IntervalSet(starts, ends, metadata={name: np.asarray(column)[order] for name, column in columns.items()})
 
 
@@ -44,12 +46,15 @@ def _metadata(units: Record, order: np.ndarray) -> Record:
 
 def spike_trains(
     times_s: np.ndarray, trial: np.ndarray, neuron: np.ndarray, units: Record, trials: Record, events_s: np.ndarray,
-    window_s: Tuple[float, float],
+    window_s: Tuple[float, float], observed_s: Optional[np.ndarray] = None,
 ) -> Any:
-    """A ``TsGroup``. The first three arrays have an entry for each spike, and its time counts from the event of its trial."""
+    """A ``TsGroup``. The first three arrays have an entry for each spike, and its time counts from the event of its trial.
+
+    ``observed_s``: the beginning and the end of the part of each window that was observed; by default all of it.
+    """
     import pynapple
 
-    support = _intervals(trials, events_s, window_s)
+    support = _intervals(trials, events_s, window_s if observed_s is None else observed_s)
     on_clock = np.round(np.clip(times_s, *window_s) + events_s[trial], _DECIMALS)
     keys = _keys(units)
     trains = np.split(on_clock[np.lexsort((on_clock, neuron))], np.cumsum(np.bincount(neuron, minlength=len(keys)))[:-1])

@@ -5,7 +5,7 @@ from typing import Any, Optional, Union
 import h5py
 import numpy as np
 
-from . import alignment, command, pynapple_objects
+from . import alignment, pynapple_objects
 from .command import EntrainError
 from .record import Record, with_columns
 from .recorded_counts import read_spikes
@@ -27,7 +27,8 @@ class RecordedTrials(Spikes):
                 raise EntrainError(f"{recording.file}: has only mean rates, and no single trials")
             used = recording.used_trials(session)
             self.binned = any("trials/rates" in group for group in groups)
-            self._complete = len(groups) == 1 and self._is_always_observed(groups[0])
+            self._pooled = len(groups) > 1
+            self._observed_ms = groups[0]["trials/observed_ms"][:] if not self._pooled and "trials/observed_ms" in groups[0] else None
             self._recorded_s = _event_times_s(used, alignment.origin(source).get("settings", {})) if len(groups) == 1 else None
             self._read_spikes([] if self.binned else groups)
             rows = groups[0]["neuron_index"][:] if len(groups) == 1 and "neuron_index" in groups[0] else slice(None)
@@ -38,10 +39,6 @@ class RecordedTrials(Spikes):
         self.units = Record(unit_id=self.unit_ids)
         self.units.update(columns)
         self._alignment = alignment.Alignment(event=recording._event, sessions=self.units.get("session"))
-
-    def _is_always_observed(self, group: h5py.Group) -> bool:
-        observed_ms = group["trials/observed_ms"][:] if "trials/observed_ms" in group else np.empty((0, 2))
-        return bool(np.allclose(np.diff(observed_ms) / 1000, self.window_s[1] - self.window_s[0]))
 
     def _read_spikes(self, groups: "list[h5py.Group]") -> None:
         parts = [(np.empty(0, dtype=int), np.empty(0), np.empty(0, dtype=int))]
@@ -60,10 +57,19 @@ class RecordedTrials(Spikes):
     def to_pynapple(self, gap_s: float = 1.0) -> Any:
         if self.binned:
             return pynapple_objects.binned_activity(self.counts(), self.units, self.trials, self._events_s(gap_s), self.window_s)
-        if not self._complete:
-            advice = "take one session at a time" if self._recorded_s is None and "session" in self.units else "counts() has NaN there"
-            command.warn(f"{self._recording.file}: not all units were observed in all trials, and pynapple counts no spikes then; {advice}")
-        return super().to_pynapple(gap_s)
+        return pynapple_objects.spike_trains(
+            self.times_s, self.trial, self.neuron, self.units, self.trials, self._events_s(gap_s), self.window_s, self._observed_s())
+
+    def _observed_s(self) -> Optional[np.ndarray]:
+        """The part of each window in which the units were observed; None if that is all. A ``TsGroup`` has one such time for all units."""
+        problem = f"{self._recording.file}: pynapple would count units as silent while they were not observed"
+        if self._pooled:
+            raise EntrainError(f"{problem}, in the trials of other sessions; choose one with session=")
+        if self._observed_ms is None:
+            return None
+        if not np.allclose(self._observed_ms, self._observed_ms[:, :1]):
+            raise EntrainError(f"{problem}; use counts(), which has NaN there, or convert with keep_units for those observed together")
+        return np.asarray(self.window_s[0] + self._observed_ms[:, 0].astype(float) / 1000)
 
     def _events_s(self, gap_s: float) -> np.ndarray:
         return pynapple_objects.event_times(len(self.conditions), self.window_s, gap_s, self._recorded_s)

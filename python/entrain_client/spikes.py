@@ -111,8 +111,9 @@ class Spikes:
         The windows of the trials are its ``time_support``, with the metadata ``trials``, and ``event``, the time of the alignment event.
         The columns ``rate``, ``start_time`` and ``stop_time`` of the recording get the prefix ``recorded_``.
 
-        Simulated trials follow each other on one clock, ``gap_s`` apart. Recorded ones keep their times, unless their windows touch or are
-        of several sessions. Then they also follow each other, but the times in their columns stay those of the recording.
+        Simulated trials follow each other on one clock, ``gap_s`` apart. Recorded ones keep their times, unless their windows touch.
+        Then they also follow each other, but the times in their columns stay those of the recording. Time that was not observed is left
+        out; units that were observed at different times, as in several sessions, are refused.
         """
         return pynapple_objects.spike_trains(
             self.times_s, self.trial, self.neuron, self.units, self.trials, self._events_s(gap_s), self.window_s)

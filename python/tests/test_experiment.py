@@ -151,14 +151,16 @@ class SameCodeTest(StoredFits):
             chosen = (spikes.units.area == "B") & (spikes.units.session == "day2")
             self.assertEqual(len(table), np.nansum(spikes.counts()[spikes.trials.side == "right"][..., chosen]))
             self.assertEqual(set(table.unit_id), set(spikes.unit_ids[chosen]))
-        with self.assertWarnsRegex(entrain.EntrainWarning, "not all units were observed.*one session"):
-            groups = [network.recording.to_pynapple(), simulated.to_pynapple()]
-        for group, spikes in zip(groups, (recorded, simulated)):
+        self.assertRaisesRegex(entrain.EntrainError, "not observed.*session=", network.recording.to_pynapple)
+        second = network.recording.spikes("day2")
+        for spikes in second, simulated:
+            group = spikes.to_pynapple()
             for column in "unit_id", "area", "session":
                 self.assertEqual(list(group.get_info(column)), spikes.units[column].tolist())
-            self.assertEqual(list(group.time_support.get_info("side")), spikes.trials.side.tolist())
+            in_time = list(group.time_support.get_info("trial"))
+            self.assertEqual(sorted(in_time), spikes.trials.trial.tolist())
+            self.assertEqual(list(group.time_support.get_info("side")), spikes.trials.side[in_time].tolist())
             self.assertEqual([len(group[key].t) for key in group.keys()], np.nansum(spikes.counts(), axis=(0, 1)).tolist())
-        second = network.recording.spikes("day2")
         self.assertEqual((set(second.units.session), set(second.trials.session)), ({"day2"}, {"day2"}))
         self.assertEqual(np.bincount(second.neuron).tolist(), second.counts().sum(axis=(0, 1)).tolist())
 
@@ -175,6 +177,17 @@ class SameCodeTest(StoredFits):
         back = entrain.convert(group, self.folder / "b.h5", group.time_support, align="event", by="recorded_condition", **options)
         returned, original = (each.counts()[..., np.argsort(each.unit_ids)] for each in (back, recording))
         np.testing.assert_array_equal(returned, original)
+
+    def test_gives_pynapple_only_the_time_that_was_observed(self) -> None:
+        trials = {"start_time": [0, 5, 10], "stop_time": [1, 6, 11]}
+        file = entrain.convert({1: [0.2, 5.1], 2: [0.3, 5.2, 10.4]}, self.folder / "a.h5", trials, window=(0, 0.5)).file
+        with h5py.File(file, "a") as stored:
+            stored["trials/observed_ms"] = np.repeat([[[0.0, 500.0]], [[0.0, 300.0]], [[0.0, 0.0]]], 2, axis=1)
+        support = entrain.Recording(file).to_pynapple().time_support
+        self.assertEqual((list(support.start), list(support.end)), ([0, 5], [0.5, 5.3]))
+        with h5py.File(file, "a") as stored:
+            stored["trials/observed_ms"][2, 1] = [0, 500]
+        self.assertRaisesRegex(entrain.EntrainError, "not observed; use counts", entrain.Recording(file).to_pynapple)
 
     def test_gives_binned_activity_as_a_frame(self) -> None:
         recording = self.stored("8458bc76", "imaged").recording
