@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -20,13 +22,15 @@ import java.util.stream.Collectors;
 
 /**
  * Translates the plain assignments of {@code param.jl}: numbers, symbols, and arithmetic of other translated parameters. The file is a
- * program of Julia, so every other statement is reported.
+ * program of Julia, so every other statement is reported. One that changes a parameter needs a replacement from the user.
  */
 final class ParameterScript {
   static final String FILE = "param.jl";
 
   private static final int MAX_BYTES = 1 << 20;
   private static final int MAX_STATEMENT = 300;
+  private static final int MAX_DEPTH = 10;
+  private static final String USUAL_END = "train_time = stim_off + train_duration";
   private static final String NUMBER = "\\d[\\d_]*(?:\\.\\d*)?(?:[eE][-+]?\\d+)?";
   private static final Pattern LITERAL = Pattern.compile("(-?" + NUMBER + ")(?:(ms|s|[μµ]s|Hz)|V|A)?");
   private static final Pattern TOKEN =
@@ -35,6 +39,9 @@ final class ParameterScript {
   private static final Pattern NESTING =
       Pattern.compile("\"[^\"]*\"|[(\\[{}\\])]|(?<![:.\\w])(?:begin|quote|if|for|while|let|function|try|do|struct|end)\\b");
   private static final Pattern CELL_MODEL = Pattern.compile("\"cellModel-(LIF|GLIF[1-5])(?:-units)?\\.jl\"");
+  private static final Pattern BRACKETS = Pattern.compile("\"[^\"]*\"|[(\\[{][^(\\[{}\\])]*[}\\])]");
+  private static final Pattern CHANGED_NAME = Pattern.compile("(?<![\\w.:])(\\w++)\\s*\\.?[-+*/]?=(?![=>])");
+  private static final Map<String, String> COUNTERPARTS = Map.of("train_time", "train_duration", "cellModel_file", "cell_model");
   private static final Set<String> WITHOUT_EFFECT = Set.of("PType", "IntPrecision", "maxrate");
 
   /** A statement at the top level, which begins in a line. */
@@ -54,14 +61,35 @@ final class ParameterScript {
 
   static Translation translate(Path file) {
     ParameterScript script = new ParameterScript(new Translation(file, version(file)));
+    Map<String, String> unknown = new LinkedHashMap<>();
     for (Statement statement : statements(file)) {
-      if (statement.text.length() > MAX_STATEMENT || !script.translate(statement.text)) {
-        script.translated.remove(statement.text.replaceFirst("\\W.*", ""));
-        script.translation
-            .note("%s, line %d, was not translated: %s".formatted(FILE, statement.line, OriginalValue.of(statement.text).shown()));
+      List<String> changed = changedParameters(statement.text);
+      if (statement.text.length() <= MAX_STATEMENT && script.translate(statement.text)) {
+        changed.forEach(unknown::remove);
+        continue;
+      }
+      String shown = OriginalValue.of(statement.text).shown();
+      changed.forEach(script.translated::remove);
+      changed.forEach(name -> unknown.put(name, "line %d changes %s, and cannot be translated: %s".formatted(statement.line, name, shown)));
+      if (changed.isEmpty()) {
+        script.translation.note("%s, line %d, was not translated: %s".formatted(FILE, statement.line, shown));
       }
     }
+    unknown.forEach((name, problem) -> script.translation.stop(problem, name + " = VALUE"));
     return script.translation;
+  }
+
+  /** The parameters to which a statement assigns, also in a block. Names between brackets are those of arguments or fields. */
+  private static List<String> changedParameters(String statement) {
+    if (statement.matches("(function|let|struct)\\b.*") || statement.equals(USUAL_END)) {
+      return List.of();
+    }
+    String outside = statement;
+    for (int depth = 0; depth < MAX_DEPTH; depth++) {
+      outside = BRACKETS.matcher(outside).replaceAll("");
+    }
+    return CHANGED_NAME.matcher(outside).results().map(found -> COUNTERPARTS.getOrDefault(found.group(1), found.group(1)))
+        .filter(name -> ParameterCatalog.get(name) != null && !WITHOUT_EFFECT.contains(name)).toList();
   }
 
   private static List<Statement> statements(Path file) {
@@ -119,8 +147,7 @@ final class ParameterScript {
       translation.set("cell_model", model.group(1).toLowerCase(Locale.ROOT));
       return true;
     }
-    if (WITHOUT_EFFECT.containsAll(names) || statement.equals("seed = nothing")
-        || statement.equals("train_time = stim_off + train_duration")) {
+    if (WITHOUT_EFFECT.containsAll(names) || statement.equals("seed = nothing") || statement.equals(USUAL_END)) {
       return true;
     }
     Optional<String> value = value(source);

@@ -77,7 +77,7 @@ class ParameterTranslationTest {
   }
 
   @Test
-  void shouldTakePlainAssignmentsAndReportEveryOtherStatement() throws IOException {
+  void shouldTakePlainAssignmentsAndAskForParametersThatOtherStatementsChange() throws IOException {
     Translation translation = script("""
         #= Ncells = 1
         =#
@@ -96,11 +96,13 @@ class ParameterTranslationTest {
         PCompute = :small
         """);
 
-    assertThat(translation.text(List.of()).lines().skip(1)).containsExactly(
+    assertThatThrownBy(() -> translation.text(List.of()))
+        .hasMessageContainingAll("line 8 changes K", "line 11 changes L", "line 14 changes tau_plas", "`set`, such as 'K = VALUE'");
+    assertThat(translation.text(List.of("K = 5", "L = 10", "tau_plas = 70")).lines().skip(1)).containsExactly(
         "learning = original", "Ncells = 1000", "Ne = \"floor(Ncells*0.8)\"", "dt = 100 us", "pree = 0.1", "prie = 0.1",
-        "noise_model = current", "PCompute = small");
+        "noise_model = current", "PCompute = small", "K = 5", "L = 10", "tau_plas = 70");
     assertThat(translation.notes()).map(note -> note.replaceAll("param.jl, line (\\d+), was not translated: (\\w+).*", "$1 $2"))
-        .containsExactly("8 if", "11 L", "12 stimulus_args", "14 tau_plas");
+        .containsExactly("12 stimulus_args");
   }
 
   @Test
@@ -113,7 +115,7 @@ class ParameterTranslationTest {
       String program = random.ints(random.nextInt(20), 0, words.size()).mapToObj(words::get).collect(Collectors.joining());
       Translation translation = script("Ne = 7\n" + program);
 
-      assertThat(ConfigFactory.parseString(translation.text(List.of())).getInt("Ne")).as(program).isEqualTo(7);
+      assertThat(ConfigFactory.parseString(translation.text(List.of("K = 1", "dt = 1"))).getInt("Ne")).as(program).isEqualTo(7);
     }
   }
 }
