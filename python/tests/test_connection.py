@@ -55,7 +55,8 @@ class ConnectionTest(unittest.TestCase):
         self.assertEqual(opened.call_count, 2)
 
     def test_says_that_it_needs_nodes_of_its_own_release(self) -> None:
-        for headers, found in (({}, "an earlier release"), ({"Entrain-Release": "99.0.0"}, "has release 99.0.0")):
+        cases: List[Tuple[Mapping[str, str], str]] = [({}, "an earlier release"), ({"Entrain-Release": "99.0.0"}, "has release 99.0.0")]
+        for headers, found in cases:
             with self.assertRaisesRegex(entrain.EntrainError, f"needs nodes of the same release: .*{found}"):
                 entrain.connect(self.server(headers)[0], "secret")
 
