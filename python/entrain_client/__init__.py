@@ -18,7 +18,7 @@ from .cross_validation import CrossValidation, FoldEffects, cross_validate
 from .data_directory import Experiment
 from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
-from .identifiers import by_id
+from .identifiers import by_id, by_index
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
@@ -33,5 +33,6 @@ __version__ = "0.9.0"
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork", "FoldEffects",
     "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses", "TestResults", "Training",
-    "by_id", "compare", "connect", "convert", "cross_validate", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
+    "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording", "fit", "import_run", "inspect", "open",
+    "perturb",
 ]  # fmt: skip

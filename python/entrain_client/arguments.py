@@ -7,14 +7,14 @@ from typing import Dict, Mapping, Optional, Sequence, Tuple, Union
 import h5py
 import numpy as np
 
-from . import alignment, command
+from . import alignment
 from .command import EntrainError
 from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
-# No perturbation is meant to last for less than the time constant of a synapse.
-_SHORTEST_PERTURBATION_MS = 3
+# Smaller numbers without a unit are more likely to be seconds than ms.
+_MIN_BARE_MS = 10
 
 
 def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
@@ -27,8 +27,6 @@ def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
         chosen = alignment.of(directory).indices(name, given, len(file["wpIndexIn/offsets"]) - 1)
     if chosen.size == 0:
         raise EntrainError(f"{name}: selects no neuron")
-    if chosen.min() < 0:
-        raise EntrainError(f"{name}: neuron {chosen.min()}: must not be negative")
     # Runs of consecutive neurons keep the command line short.
     runs = np.split(chosen + 1, np.flatnonzero(np.diff(chosen) != 1) + 1)
     return ",".join(f"{run[0]}:{run[-1]}" if len(run) > 8 else ",".join(map(str, run)) for run in runs)
@@ -46,14 +44,21 @@ def changed_inputs(
 
 
 def check_period(during: Optional[Tuple[object, object]], during_s: object) -> None:
-    """Refuses a perturbation with two periods, and warns if ``during`` seems to be in seconds."""
+    """Refuses a perturbation with two periods, or with a ``during`` that seems to be in seconds."""
     if during is None:
         return
     if during_s is not None:
         raise EntrainError("during and during_s: only one of them can be given")
-    begin, end = during
-    if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and float(end) - float(begin) < _SHORTEST_PERTURBATION_MS:
-        command.warn(f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end})")
+    if 0 < max((abs(float(time)) for time in during if isinstance(time, numbers.Real)), default=0) < _MIN_BARE_MS:
+        begin, end = during
+        raise EntrainError(
+            f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end}), "
+            'and for such short times, texts such as "2ms"')
+
+
+def time_ms(given: object) -> object:
+    """A time with its unit. Numbers are ms."""
+    return f"{given}ms" if isinstance(given, numbers.Real) else given
 
 
 def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:

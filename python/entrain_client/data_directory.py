@@ -228,10 +228,10 @@ class Experiment:
 
         ``trials``: the number of pairs for each condition. ``silence``: neurons that fire no spikes. ``drive``: neurons, and a current that
         they receive in addition. ``cut``: synapses that have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows
-        of a table with their ids, ids such as ``by_id([55, 8])``, their indices, or a Boolean mask; synapses are a filter such as
-        ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after the event that
-        the recorded trials are aligned to; by default, it lasts for the whole trial. ``during``: the same in ms after the end of the
-        stimulus, or as texts such as ``"go+100ms"``.
+        of a table with their ids, ids such as ``by_id([55, 8])``, indices such as ``by_index([0, 1])``, or a Boolean mask; synapses are a
+        filter such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after
+        the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during``: the same in ms after the
+        end of the stimulus, or as texts such as ``"go+100ms"``.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
@@ -245,7 +245,7 @@ class Experiment:
         arguments.check_period(during, during_s)
         if during_s is not None:
             during = (aligned.milliseconds(during_s[0]), aligned.milliseconds(during_s[1]))
-        begin, end = (None, None) if during is None else during
+        begin, end = (None, None) if during is None else map(arguments.time_ms, during)
         driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
         silenced = self._neurons("silence", silence)
         given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}

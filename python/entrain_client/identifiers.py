@@ -1,9 +1,11 @@
-"""Arrays that are known to hold the ids of units, and not the indices of neurons."""
+"""Arrays that are known to hold the ids of units, or the indices of neurons."""
 
 import importlib
 from typing import Any, Iterable, Union
 
 import numpy as np
+
+from .command import EntrainError
 
 # NumPy would give their results the type of their argument, although these are no ids.
 _ALLOCATING = (np.empty_like, np.full_like, np.ones_like, np.zeros_like)
@@ -19,8 +21,8 @@ class _Call:
         return self._call
 
 
-class UnitIds(np.ndarray):
-    """The ids of units. A part of them, in any order, still has this type; what is computed from them is a plain array."""
+class _Marked(np.ndarray):
+    """Numbers whose type says what they mean. A part of them, in any order, keeps this type; what is computed from them does not."""
 
     def __array_wrap__(self, array: Any, context: Any = None, return_scalar: bool = False) -> Any:
         plain = np.asarray(array)
@@ -37,13 +39,34 @@ class UnitIds(np.ndarray):
         return np.asarray(self).argpartition(*arguments, **keywords)
 
     def __reduce_ex__(self, protocol: Any) -> Any:
-        """A pickle gives ids where this package has been imported, as in a worker process, and a plain array elsewhere."""
+        """A pickle keeps the type where this package has been imported, as in a worker process, and a plain array elsewhere."""
         modules = _Call(getattr, _Call(importlib.import_module, "sys"), "modules")
-        array_type = _Call(getattr, _Call(dict.get, modules, __name__), UnitIds.__name__, np.ndarray)
+        array_type = _Call(getattr, _Call(dict.get, modules, __name__), type(self).__name__, np.ndarray)
         return np.ndarray.view, (np.asarray(self), array_type)
 
     def __repr__(self) -> str:
         return repr(np.asarray(self))
+
+
+class UnitIds(_Marked):
+    """The ids of units."""
+
+
+class NeuronIndices(_Marked):
+    """The indices of neurons, from 0."""
+
+
+def by_index(indices: Union[int, Iterable[Any]]) -> np.ndarray:
+    """Names neurons by their indices in the network, from 0. Bare numbers mean the same, but are refused if they are ids of other units.
+
+    ``indices``: one index, or several.
+
+    >>> network.perturb(silence=entrain.by_index([3, 4, 5]))
+    """
+    numbers = np.atleast_1d(np.asarray(list(indices) if isinstance(indices, Iterable) else indices))
+    if isinstance(indices, UnitIds) or numbers.ndim != 1 or numbers.dtype.kind not in "iuf" or (numbers != np.round(numbers)).any():
+        raise EntrainError("by_index: takes whole numbers; give ids or a Boolean mask without it")
+    return numbers.astype(int).view(NeuronIndices)
 
 
 def by_id(ids: Union[int, str, Iterable[Any]]) -> np.ndarray:

@@ -10,6 +10,7 @@ import numpy as np
 from . import display, stored
 from .alignment import Alignment, read_json
 from .command import EntrainError
+from .identifiers import by_index
 from .record import Record
 from .spikes import TOLERANCE_S, Spikes
 from .tables import read_table
@@ -41,7 +42,7 @@ class TestResults:
 
     def __init__(self, file: Union[str, Path], alignment: Alignment = Alignment()) -> None:
         with h5py.File(file, "r") as source:
-            self.neurons = source["ineurons"][:]
+            self.neurons = by_index(source["ineurons"][:])
             self.currents = source["u_rollave"][:]
             self.targets = source["utarg"][:]
             self.rates_hz = source["rate"][:]
@@ -179,7 +180,7 @@ class PerturbationResults:
             self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
             self.pairs = int(source.attrs["trials"])
             self._origin = _origin(source)
-            self.neurons: np.ndarray = source["neurons"][:]
+            self.neurons: np.ndarray = by_index(source["neurons"][:])
             self.edges_ms: np.ndarray = source["bin_edges_ms"][:]
             self.rates_hz: np.ndarray = source["rate_hz"][:]
             self.change_hz: np.ndarray = source["change_hz"][:]

@@ -4,8 +4,8 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Union
 
 import numpy as np
 
-from .command import EntrainError, warn
-from .identifiers import UnitIds
+from .command import EntrainError
+from .identifiers import NeuronIndices, UnitIds
 
 # A filter expression; ids from by_id; rows of a table with ids; the indices of neurons; or a Boolean mask with an entry for each neuron.
 Neurons = Union[str, Mapping[str, Any], Iterable[int], np.ndarray, None]
@@ -21,34 +21,37 @@ class CountedFromOne(np.ndarray):
         """Results of arithmetic are plain arrays, and differences, such as ``neuron - 1``, are indices."""
         plain = np.asarray(array)
         if context is not None and context[0] is np.subtract and (plain == np.round(plain)).all():
-            plain = plain.astype(int)
+            plain = plain.astype(int).view(NeuronIndices)
         return plain[()] if plain.ndim == 0 else plain
 
 
 def indices(name: str, given: Any, ids: np.ndarray, names: Optional[np.ndarray] = None) -> np.ndarray:
     """The indices of the neurons that the argument ``name`` selects. ``ids``: those of all neurons; ``names``: their keys, if any."""
+    if hasattr(given, "dims") and hasattr(given, "to_series"):  # an array of xarray
+        given = given.to_series()
     chosen_ids = _ids_in(given)
     if chosen_ids is not None:
-        known = ids if names is None or np.isin(chosen_ids, ids).any() else names
-        # Release 0.4.0 took the numbers in any Series for indices, and "unit" does not say which of the two is meant.
-        ambiguous = getattr(given, "name", None) == "unit" and _are_among(chosen_ids, range(len(ids)))
-        if not ambiguous or _are_among(chosen_ids, known):
-            found = list(dict.fromkeys(_positions(chosen_ids, known, f"{name}: the network has no units with the ids")))
-            if ambiguous and not _are_among(found, chosen_ids):
-                warn(f"{name}: the column unit is taken as ids; as indices, it would select other neurons. Give by_id(...) or a list")
-            return np.array(found, dtype=int)
-        warn(f"{name}: the column unit is taken as indices from 0, because not all of its numbers are ids of this network")
-    elif isinstance(given, Mapping) or hasattr(given, "columns"):
+        return _of_ids(name, chosen_ids, ids, names)
+    if isinstance(given, Mapping) or hasattr(given, "columns"):
         raise EntrainError(f"{name}: a table must have the column unit_id or id; if its index has the ids, give by_id(table.index)")
     if not np.iterable(given):
-        raise EntrainError(f"{name}={given}: give by_id({given}) for the unit with this id, or [{given}] for the neuron with this index")
+        raise EntrainError(f"{name}={given}: give by_id({given}) for the unit with this id, or by_index({given}) for this index")
     chosen = np.asarray(list(given))
     if chosen.dtype == bool:
-        return _of_mask(name, given, len(ids))
-    if chosen.ndim != 1 or chosen.dtype.kind not in "iuf" or (chosen != np.round(chosen)).any():
-        raise EntrainError(
-            f"{name}: must be a filter expression, rows of a table with ids, a Boolean mask, or indices of neurons; for ids, give by_id()")
-    return _from_zero(name, given, chosen, ids)
+        return _of_mask(name, chosen, _labels(given), ids, names)
+    if isinstance(given, CountedFromOne):
+        chosen = chosen.astype(int) - 1
+    elif not isinstance(given, NeuronIndices):
+        _require_indices(name, chosen, getattr(given, "name", None), ids)
+    outside = [index for index in chosen if not 0 <= index < len(ids)]
+    if outside:
+        raise EntrainError(f"{name}: the indices {_listed(outside)} must be 0 to {len(ids) - 1}; for ids, give by_id(...)")
+    return chosen.astype(int)
+
+
+def _of_ids(name: str, wanted: List[Any], ids: np.ndarray, names: Optional[np.ndarray]) -> np.ndarray:
+    known = ids if names is None or np.isin(wanted, ids).any() else names
+    return np.array(list(dict.fromkeys(_positions(wanted, known, f"{name}: the network has no units with the ids"))), dtype=int)
 
 
 def _ids_in(given: Any) -> Optional[List[Any]]:
@@ -70,33 +73,34 @@ def _labels(given: Any) -> Optional[Any]:
     return given.index if hasattr(given, "iloc") else None
 
 
-def _of_mask(name: str, given: Any, count: int) -> np.ndarray:
-    mask = np.asarray(list(given))
-    if mask.shape != (count,):
-        raise EntrainError(f"{name}: a Boolean mask of shape {mask.shape}: must have an entry for each of the {count} neurons")
-    labels = _labels(given)
-    if labels is not None and labels.dtype.kind in "iu" and not labels.is_monotonic_increasing:
-        warn(f"{name}: a Boolean mask selects by position, but the rows of its table may have been sorted; if so, give table[mask]")
-    return np.flatnonzero(mask)
+def _of_mask(name: str, mask: np.ndarray, labels: Any, ids: np.ndarray, names: Optional[np.ndarray]) -> np.ndarray:
+    """A mask of pandas is aligned by its index, whose labels are ids, the rows before the table was sorted, or the column ``neuron``."""
+    if labels is not None and labels.name in _ID_COLUMNS:
+        return np.sort(_of_ids(name, list(labels[mask]), ids, names))
+    if mask.shape != ids.shape:
+        raise EntrainError(f"{name}: a Boolean mask of shape {mask.shape}: must have an entry for each of the {len(ids)} neurons")
+    rows = np.arange(len(ids))
+    if labels is None or list(labels) == list(rows):
+        return np.flatnonzero(mask)
+    meanings = [rows, rows + 1] if labels.name == "neuron" else [rows, ids] if names is None else [rows, ids, names]
+    readings = {tuple(sorted(_positions(labels[mask], keys, name))) for keys in meanings if _are_among(keys, labels)}
+    if not readings and labels.name is None and labels.dtype.kind in "iu" and labels.is_monotonic_increasing:
+        return np.flatnonzero(mask)  # rows were left out of its table, and the others have kept their order
+    if len(readings) != 1:
+        raise EntrainError(f"{name}: the index of this Boolean mask does not say which units it means; give the rows, table[mask]")
+    return np.array(readings.pop(), dtype=int)
 
 
-def _from_zero(name: str, given: Any, chosen: np.ndarray, ids: np.ndarray) -> np.ndarray:
-    """In the tables of the command, the column ``neuron`` counts from 1 and has floating-point numbers. Other numbers are indices."""
-    labels = _labels(given) if getattr(given, "name", None) == "neuron" else None
-    above_rows = labels is not None and np.array_equal(chosen - 1, labels)
-    if isinstance(given, CountedFromOne) or above_rows and chosen.dtype.kind == "f":
-        return chosen.astype(int) - 1
-    if above_rows or chosen.dtype.kind == "f" and chosen.size > 0 and not np.array_equal(chosen, labels):  # type: ignore[arg-type]
-        doubt = "may be those of a column neuron that counts from 1; give the rows of the table, by_id(...), or a list of integers"
-        if labels is not None:
-            raise EntrainError(f"{name}: these numbers {doubt} that count from 0")
-        warn(f"{name}: these numbers are taken as indices from 0, but they {doubt}")
-    found = chosen.astype(int)
-    if _are_among(found, range(len(ids))) and _are_among(found, ids) and not _are_among(found, ids[found]):
-        warn(
-            f"{name}: the numbers {_listed(found)} are taken as indices from 0, and select the units {_listed(ids[found])}. "
-            "If they are ids, give by_id(...)")
-    return found
+def _require_indices(name: str, numbers: np.ndarray, column: object, ids: np.ndarray) -> None:
+    """Refuses bare numbers that may mean something else than indices."""
+    remedy = "give the rows of their table, by_id(...) for ids, or by_index(...) for indices from 0"
+    if column == "neuron":
+        raise EntrainError(f"{name}: the column neuron counts from 1 in some tables, and from 0 in others; {remedy}")
+    if numbers.ndim != 1 or numbers.size > 0 and numbers.dtype.kind not in "iu":
+        raise EntrainError(f"{name}: must be a filter expression, a Boolean mask or integers; for other values, {remedy}")
+    if _are_among(numbers, range(len(ids))) and _are_among(numbers, ids) and not _are_among(numbers, ids[numbers.astype(int)]):
+        raise EntrainError(
+            f"{name}: the numbers {_listed(numbers)} are ids, and also the indices of the units {_listed(ids[numbers])}; {remedy}")
 
 
 def _are_among(wanted: Iterable[Any], ids: Iterable[Any]) -> bool:

@@ -106,11 +106,12 @@ class ExperimentTest(unittest.TestCase):
         self.assertGreater(np.abs(effect.change_hz[0, 1, 32:]).sum(), 0)
         self.assertEqual((effect.other_task.tolist(), effect.position.shape), ([-1], (1, 2, 3)))  # there is one task
 
-    def test_takes_masks_and_warns_of_seconds_in_place_of_ms(self) -> None:
-        with self.assertWarnsRegex(entrain.EntrainWarning, r"is in ms.*during_s=\(0.1, 0.4\)") as caught:
-            with self.assertRaisesRegex(entrain.EntrainError, "must have an entry for each of the 64 neurons"):
-                self.net.perturb(1, silence=[True, False], during=(0.1, 0.4))
-        self.assertEqual(caught.filename, __file__)
+    def test_refuses_a_short_mask_and_seconds_in_place_of_ms(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, "must have an entry for each of the 64 neurons"):
+            self.net.perturb(2, silence=[True, False])
+        for begin, end in ((0.1, 0.4), (0, 5)):
+            with self.assertRaisesRegex(entrain.EntrainError, rf"is in ms.*during_s=\({begin}, {end}\)"):
+                self.net.perturb(2, silence=[0], during=(begin, end))
 
     def test_changes_nothing_with_a_current_of_zero(self) -> None:
         self.assertEqual(np.abs(self.net.perturb(2, drive=("not excitatory", 0)).change_hz).sum(), 0)

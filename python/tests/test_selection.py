@@ -1,4 +1,4 @@
-"""Which neurons a selection means, also in programs that were written for earlier releases. These tests need pandas."""
+"""Which neurons a selection means. These tests need pandas."""
 
 import unittest
 import warnings
@@ -43,30 +43,46 @@ class SelectionTest(unittest.TestCase):
         ):
             self.assertIs(type(computed), np.ndarray)
 
-    def test_warns_only_of_indices_that_are_the_ids_of_other_units(self) -> None:
+    def test_refuses_only_bare_indices_that_are_the_ids_of_other_units(self) -> None:
         self.assertEqual((selected([0, 3]), selected([1, 2])), ([0, 3], [1, 2]))
-        with self.assertWarnsRegex(entrain.EntrainWarning, "3, 5 are taken as indices from 0, and select the units 5, 7"):
-            self.assertEqual(selected([3, 5]), [3, 5])
+        for numbers in ([3, 5], range(3, 6, 2), np.array([3, 5]), pd.Series([3, 5])):
+            with self.assertRaisesRegex(entrain.EntrainError, "3, 5 are ids, and also the indices of the units 5, 7.*by_index"):
+                selected(numbers)
+            self.assertEqual(selected(entrain.by_index(numbers)), [3, 5])
+
+    def test_refuses_indices_that_the_network_lacks(self) -> None:
+        for numbers in ([20, 7], [-1], entrain.by_index(6)):
+            with self.assertRaisesRegex(entrain.EntrainError, "must be 0 to 5"):
+                selected(numbers)
 
     def test_asks_what_a_single_number_means(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, r"by_id\(3\) for the unit"):
             selected(3)
 
-    def test_takes_a_column_called_unit_as_ids_if_they_exist(self) -> None:
-        self.assertEqual(selected(pd.Series([20, 7], name="unit")), [4, 5])
-        with self.assertWarnsRegex(entrain.EntrainWarning, "taken as ids"):
-            self.assertEqual(selected(pd.Series([3, 5], name="unit")), [0, 3])
-        with self.assertWarnsRegex(entrain.EntrainWarning, "taken as indices"):
-            self.assertEqual(selected(pd.Series([0, 3], name="unit")), [0, 3])
+    def test_takes_a_column_called_unit_as_ids(self) -> None:
+        self.assertEqual(selected(pd.Series([3, 5], name="unit")), [0, 3])
+        with self.assertRaisesRegex(entrain.EntrainError, "no units with the ids 0"):
+            selected(pd.Series([0, 3], name="unit"))
 
-    def test_takes_indices_from_a_text_file(self) -> None:
-        with self.assertWarnsRegex(entrain.EntrainWarning, "taken as indices"):
-            self.assertEqual(selected(np.loadtxt(["0 4"])), [0, 4])
+    def test_asks_what_floating_point_numbers_and_a_column_called_neuron_mean(self) -> None:
+        for numbers in (np.loadtxt(["0 4"]), pd.Series([0, 4], name="neuron")):
+            with self.assertRaisesRegex(entrain.EntrainError, "by_index"):
+                selected(numbers)
+            self.assertEqual(selected(entrain.by_index(numbers)), [0, 4])
 
-    def test_applies_a_mask_by_position(self) -> None:
-        self.assertEqual(selected(pd.Series(np.arange(6) == 4, index=list("fedcba"))), [4])
-        with self.assertWarnsRegex(entrain.EntrainWarning, "sorted"):
-            self.assertEqual(selected(pd.Series(np.arange(6) == 4, index=range(6, 0, -1))), [4])
+    def test_aligns_the_mask_of_a_shuffled_table_by_its_index(self) -> None:
+        table = pd.DataFrame({"unit_id": NETWORK.ids, "neuron": np.arange(1.0, 7), "area": list("ABBBAB")})
+        by_ids = table.set_index("unit_id")
+        for seed in range(10):
+            for indexed in (table, by_ids, by_ids.rename_axis(None), table.set_index("neuron")):
+                self.assertEqual(selected(indexed.sample(frac=1, random_state=seed).area == "A"), [0, 4])
+
+    def test_refuses_a_mask_whose_index_has_no_meaning_or_two(self) -> None:
+        mask = np.arange(6) == 4
+        shuffled = Alignment(ids=np.array([5, 4, 3, 2, 1, 0]))
+        for network, labels in ((NETWORK, list("fedcba")), (NETWORK, range(6, 0, -1)), (shuffled, [1, 0, 2, 3, 4, 5])):
+            with self.assertRaisesRegex(entrain.EntrainError, r"table\[mask\]"):
+                network.indices("silence", pd.Series(mask, index=labels), 6)
 
     def test_keeps_the_rows_of_a_table_to_which_a_list_or_a_constant_was_added(self) -> None:
         table = entrain.Record(rate=np.arange(2), layer=[5, 6], animal="a")

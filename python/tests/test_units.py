@@ -79,13 +79,10 @@ class UnitsTest(unittest.TestCase):
         column = neurons.neuron[np.argsort(neurons.recorded_hz)[-3:]]
         rates = self.network.predict().to_pandas()
         rows = rates[rates.unit_id.isin(top.unit_id)]
-        for given in (top, top.id, top.neuron, top.neuron - 1, column, column - 1, rows, rows.neuron[:3], {"id": self.ids[-3:]}):
+        mask = neurons.to_pandas().sort_values("recorded_hz").unit_id.isin(top.unit_id)
+        for given in (top, top.id, entrain.by_index(top.neuron - 1), column, column - 1, rows, mask, {"id": self.ids[-3:]}):
             self.assertEqual(self.selected(given), sorted(self.ids[-3:]))
-        mask = neurons.to_pandas().sort_values("recorded_hz").recorded_hz > 20
-        for given in (top.neuron.nsmallest(2).tolist(), top.neuron.nsmallest(2).to_numpy(), mask):
-            with self.assertWarnsRegex(entrain.EntrainWarning, "rows"):
-                self.selected(given)
-        for given in (top.neuron.astype(int), top.neuron.reset_index(drop=True)):
+        for given in (top.neuron, top.neuron.tolist(), top.neuron.to_numpy(), top.neuron.astype(int), rows.neuron[:3]):
             with self.assertRaisesRegex(entrain.EntrainError, "rows"):
                 self.selected(given)
 

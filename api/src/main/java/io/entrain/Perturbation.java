@@ -114,6 +114,6 @@ public final class Perturbation {
   }
 
   private static @Nullable String time(@Nullable Double ms) {
-    return ms == null || ms.isInfinite() ? null : ms.toString();
+    return ms == null || ms.isInfinite() ? null : ms + "ms";
   }
 }

@@ -23,6 +23,7 @@ public sealed interface InputChange extends Change {
     /** Reads {@code EVENT: TIME}; an earlier time is negative. */
     public static Shift parse(String text) {
       Pair pair = Pair.of("--shift", text, "an event and how much later it comes, such as 'go: 300ms' or 'go: -200ms'");
+      TimeOrigin.STIMULUS_END.requireUnit("--shift " + pair.name() + ":", pair.value());
       try {
         Quantity time = Expression.evaluate(pair.value(), _ -> null);
         if (time.halfPowers() == Quantity.TIME || time.halfPowers() == Quantity.NUMBER) {

@@ -140,6 +140,13 @@ class PerturbationChoiceTest {
   }
 
   @Test
+  void shouldAskForTheUnitOfANumberThatLooksLikeSeconds() {
+    assertThatThrownBy(() -> TimeOrigin.STIMULUS_END.translate("--to", "0.6", TRIALS)).hasMessageStartingWith("--to 0.6: needs a unit");
+    assertThatThrownBy(() -> Change.parse("shift", "go: -0.3")).hasMessage("--shift go: -0.3: needs a unit, such as -0.3ms or -0.3s");
+    assertThat(TimeOrigin.STIMULUS_END.translate("--to", "600", TRIALS)).isEqualTo("600");
+  }
+
+  @Test
   void shouldAskForTheUnitOfATimeFromTheAlignmentEvent() {
     assertThatThrownBy(() -> TimeOrigin.ALIGNMENT_EVENT.translate("--from", "0.2", Optional.empty())).isInstanceOf(ConfigException.class)
         .hasMessage("--from 0.2: needs a unit, such as 0.2ms or 0.2s");
