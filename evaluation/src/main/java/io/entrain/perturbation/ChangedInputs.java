@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The rates of neurons in trials with other events or conditions, computed from those that belong to the learned ones. If an event is
- * shifted, the time since the event before it runs slower or faster, so that it has come as far as in the learned trials when the event
- * comes. Where nothing is known, neurons keep their mean rates of the last {@value #KNOWN_MS} ms.
+ * The rates of neurons in trials with other events or conditions, computed from those that belong to the learned ones. Neurons wait for a
+ * later event at their mean rates of the last {@value #KNOWN_MS} ms, and do the same beyond the end of the learned trials. An earlier event
+ * cuts short what precedes it.
  */
 final class ChangedInputs {
   private static final double KNOWN_MS = 200;
@@ -135,17 +135,10 @@ final class ChangedInputs {
   /** When the change begins in the first task that it changes, ms after the end of the stimulus. */
   double beginMs() {
     return IntStream.range(0, tasks).mapToDouble(task -> switch (change) {
-      case InputChange.Shift(String event, double _) -> previousMs(eventMs(event, task), task);
+      case InputChange.Shift(String event, double laterMs) -> eventMs(event, task) + Math.min(0, laterMs);
       case InputChange.Strength(String event, double _) -> eventMs(event, task);
       case InputChange.Mix _ -> 0;
     }).min().orElse(0);
-  }
-
-  /** When the first trials begin to differ from the learned ones, ms after the end of the stimulus. */
-  double differsFromMs() {
-    return change instanceof InputChange.Shift(String event, double laterMs)
-        ? IntStream.range(0, tasks).mapToDouble(task -> eventMs(event, task) + Math.min(0, laterMs)).min().orElse(0)
-        : beginMs();
   }
 
   /**
@@ -191,42 +184,19 @@ final class ChangedInputs {
     return new NeuronTable(rates.neurons(), rows);
   }
 
-  /**
-   * The best that the learned rates alone predict. This is {@link #of}, except that neurons keep their last rates while they wait for a
-   * later event, which predicts better than slower time.
-   */
-  List<NeuronTable> baseline(List<NeuronTable> learned, double rowMs) {
-    List<NeuronTable> changed = of(learned, rowMs);
-    if (!(change instanceof InputChange.Shift(String event, double laterMs)) || laterMs <= 0) {
-      return changed;
-    }
-    return IntStream.range(0, tasks).mapToObj(task -> {
-      RealArray[] before = learned.get(Math.min(task, learned.size() - 1)).rows();
-      RealArray[] rows = changed.get(task).rows().clone();
-      double eventMs = eventMs(event, task);
-      int first = Math.clamp(rows(eventMs, rowMs), 1, rows.length);
-      int quiet = Math.max(rows(previousMs(eventMs, task), rowMs), first - rows(KNOWN_MS, rowMs));
-      System.arraycopy(before, 0, rows, 0, first);
-      Arrays.fill(
-          rows, first, Math.clamp(rows(eventMs + laterMs, rowMs), first, rows.length), mean(before, Math.min(quiet, first - 1), first));
-      return new NeuronTable(changed.get(task).neurons(), rows);
-    }).toList();
-  }
-
   private NeuronTable shifted(InputChange.Shift shift, int task, NeuronTable rates, double rowMs) {
-    double eventMs = eventMs(shift.event(), task);
-    double previousMs = previousMs(eventMs, task);
-    double shiftedMs = eventMs + shift.laterMs();
-    double speed = (eventMs - previousMs) / (shiftedMs - previousMs);
     RealArray[] learned = rates.rows();
+    double eventMs = eventMs(shift.event(), task);
+    int first = Math.clamp(rows(eventMs, rowMs), 1, learned.length);
+    int later = rows(shift.laterMs(), rowMs);
+    int quiet = Math.max(rows(previousMs(eventMs, task), rowMs), first - rows(KNOWN_MS, rowMs));
+    RealArray waiting = mean(learned, Math.min(quiet, first - 1), first);
     RealArray last = mean(learned, learned.length - rows(KNOWN_MS, rowMs), learned.length);
     return new NeuronTable(rates.neurons(), IntStream.range(0, learned.length).mapToObj(row -> {
-      double timeMs = (row + 0.5) * rowMs;
-      double learnedMs = timeMs < previousMs
-          ? timeMs
-          : timeMs < shiftedMs ? previousMs + (timeMs - previousMs) * speed : timeMs - shift.laterMs();
-      int source = (int) (learnedMs / rowMs);
-      return source < learned.length ? learned[source] : last;
+      if (row < first + later) {
+        return row < first ? learned[row] : waiting;
+      }
+      return row - later < learned.length ? learned[row - later] : last;
     }).toArray(RealArray[]::new));
   }
 

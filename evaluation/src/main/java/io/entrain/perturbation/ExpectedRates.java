@@ -23,7 +23,7 @@ public record ExpectedRates(List<NeuronTable> tasks, double rowMs, double fromMs
     if (choice.change() instanceof InputChange change) {
       ChangedInputs inputs = new ChangedInputs(change, Math.max(1, rates.size()), time.trainDurationMs(), files.recordedTrials());
       return new ExpectedRates(
-          rates.isEmpty() ? rates : inputs.baseline(rates, time.learnEveryMs()), time.learnEveryMs(), inputs.differsFromMs());
+          rates.isEmpty() ? rates : inputs.of(rates, time.learnEveryMs()), time.learnEveryMs(), inputs.beginMs());
     }
     return new ExpectedRates(rates, time.learnEveryMs(), choice.fromMs() == null ? 0 : Math.max(0, choice.fromMs()));
   }

@@ -45,10 +45,10 @@ class ChangedInputsTest {
   }
 
   @Test
-  void shouldStretchTheTimeUntilALaterEventAndMoveWhatFollows() {
+  void shouldHoldTheRatesUntilALaterEventAndCutThemShortForAnEarlierOne() {
     double[] rows = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9};
-    assertThat(rates("shift", "go: 200ms", rows)).containsExactly(0, 1, 2, 3, 3, 4, 5, 5, 6, 7);
-    assertThat(rates("shift", "go: -0.2 s", rows)).containsExactly(0, 1, 3, 5, 6, 7, 8, 9, 8.5, 8.5);
+    assertThat(rates("shift", "go: 200ms", rows)).containsExactly(0, 1, 2, 3, 4, 5, 4.5, 4.5, 6, 7);
+    assertThat(rates("shift", "go: -0.2 s", rows)).containsExactly(0, 1, 2, 3, 6, 7, 8, 9, 8.5, 8.5);
   }
 
   @Test
@@ -98,13 +98,6 @@ class ChangedInputsTest {
   }
 
   @Test
-  void shouldHoldTheLastRatesUntilALaterEventInTheBaseline() {
-    NeuronTable baseline = new ChangedInputs(new InputChange.Shift("go", 200), 1, 1000, TRIALS)
-        .baseline(tables(new double[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9}), 100).getFirst();
-    assertThat(IntStream.range(0, 10).mapToDouble(row -> baseline.get(row, 0)).toArray()).containsExactly(0, 1, 2, 3, 4, 5, 4.5, 4.5, 6, 7);
-  }
-
-  @Test
   void shouldMoveAndWeakenOnlyThePulsesThatBelongToAChange() {
     double[] cue = {0, 0, 8, 8, 0, 0, 0, 0, 0, 0};
     double[] go = {0, 0, 0, 0, 0, 0, 8, 8, 0, 0};
@@ -127,6 +120,6 @@ class ChangedInputsTest {
   void shouldNotTakeTheRoundedTimeOfAnEventForThatOfAnEarlierOne() {
     RecordedTrials rounded =
         new RecordedTrials(List.of(""), "cue", -200, SmoothingKernel.NONE, Map.of("cue", new double[] {200 - 1e-9}), new double[0]);
-    assertThat(new ChangedInputs(new InputChange.Shift("cue", -100), 1, 1000, Optional.of(rounded)).beginMs()).isZero();
+    assertThat(new ChangedInputs(new InputChange.Shift("cue", -100), 1, 1000, Optional.of(rounded)).beginMs()).isEqualTo(100);
   }
 }
