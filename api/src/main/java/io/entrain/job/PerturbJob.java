@@ -2,7 +2,6 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
@@ -19,7 +18,6 @@ import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.PerturbationFile;
 import io.entrain.perturbation.PerturbationNames;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
@@ -133,8 +131,8 @@ public final class PerturbJob {
 
   /** Names the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
   public static List<PerturbationChoice> plan(Request request, List<Path> folders, Reporter reporter) {
-    Optional<RecordedTrials> recorded = RecordedTrials.in(request.directory().resolve(ExperimentFiles.RATES));
-    List<PerturbationChoice> choices = PerturbationNames.assign(choices(request, recorded), folders);
+    List<PerturbationChoice> choices =
+        PerturbationNames.assign(RequestedPerturbations.of(request, StoredNetwork.in(request.directory())), folders);
     OutputCheck check = TestJob.checkOfFolder(request.directory(), folderOf(request), reporter)
         .reading(Stream.of(request.file(), request.recording()).filter(Objects::nonNull).toList());
     for (Path folder : folders) {
@@ -225,21 +223,5 @@ public final class PerturbJob {
   private static void saveReview(Effect effect, Path folder) {
     Review review = new Review(1, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats());
     AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, effect.results().choice()), Json.pretty(Json.of(review)) + "\n");
-  }
-
-  private static List<PerturbationChoice> choices(Request request, Optional<RecordedTrials> recorded) {
-    Change change = request.change();
-    Path file = request.file();
-    if (change != null && file == null) {
-      String from = request.origin().translate("`from`", request.from(), recorded);
-      return List.of(PerturbationChoice.of("", change, from, request.origin().translate("`to`", request.to(), recorded), recorded));
-    }
-    if (change != null || file == null) {
-      throw new ConfigException("a perturbation needs either one change or a file with several");
-    }
-    if (request.from() != null || request.to() != null) {
-      throw new ConfigException("`from`, `to`: the file of `perturbations` has columns for them");
-    }
-    return PerturbationFile.read(file, recorded, request.origin());
   }
 }

@@ -38,8 +38,8 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
   /** A hyphen that does not stand between two letters or digits. */
   private static final Pattern MINUS = Pattern.compile("(?<![\\p{L}\\p{Nd}])-|-(?![\\p{L}\\p{Nd}])");
 
-  /** Mean times of an event in several tasks that differ by less are the same time. */
-  private static final double SAME_MS = 20;
+  /** Mean times of an event in several tasks or sessions that differ by less are the same time. */
+  public static final double SAME_MS = 20;
 
   public PerturbationChoice {
     if (!name.matches("[\\p{L}\\p{Nd}_-][\\p{L}\\p{Nd}._-]*|")) {

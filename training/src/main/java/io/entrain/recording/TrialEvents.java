@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,6 +196,29 @@ public final class TrialEvents {
         session.tasks().stream().map(task -> task.replaceAll("(^|, )([\\p{L}\\p{Nd}_]+)=", "$1$2 = ")).toList(), name(events.alignment),
         1000 * session.timing().startS(),
         events.smoothing, times, events.endsMs());
+  }
+
+  /**
+   * The median time of an event in the earliest and in the latest of the pooled sessions, ms after the event that trials are aligned to.
+   * There is a range for each event and each task.
+   */
+  public static Map<String, List<DoubleSummaryStatistics>> inSessions(Path file, Session session) {
+    TrialEvents events = new TrialEvents(file, session);
+    List<SessionPart> parts = SessionPart.of(session);
+    Map<String, List<DoubleSummaryStatistics>> ranges = new LinkedHashMap<>();
+    for (Event event : events.all()) {
+      double[] times = events.timesS(event.column());
+      ranges.put(
+          name(event.column()), IntStream.rangeClosed(1, session.tasks().size()).mapToObj(own -> events.range(times, own, parts)).toList());
+    }
+    return ranges;
+  }
+
+  private DoubleSummaryStatistics range(double[] timesS, int own, List<SessionPart> parts) {
+    return parts.stream()
+        .map(part -> Arrays.stream(part.trials()).filter(trial -> task[trial] == own).mapToDouble(trial -> timesS[trial]))
+        .map(times -> times.filter(Double::isFinite).toArray()).filter(times -> times.length > 0)
+        .mapToDouble(times -> 1000 * (Quantiles.of(times).median() + session.timing().startS())).summaryStatistics();
   }
 
   /** When half of the trials of each task have ended, ms after the beginning of the window; empty if it is not known. */

@@ -2,11 +2,13 @@ package io.entrain.job.fit;
 
 import static io.entrain.job.SyntheticSessions.TUNED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.ConversionResult;
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
+import io.entrain.InitOptions;
 import io.entrain.Perturbation;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.StimulationEffect;
@@ -15,7 +17,11 @@ import io.entrain.job.CompareJob;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.job.PerturbJob;
 import io.entrain.job.SyntheticSessions;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.perturbation.TimeOrigin;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
@@ -25,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +69,36 @@ class PooledFitIT {
     assertThat(pooled.comparison().recorded().ratesHz()).containsExactly(study.neurons().numbers("rate"), within(0.001));
     assertThat(fit("pooled", study, 20, 2).results().sessions()).as("repeated").isEqualTo(pooled.sessions());
     assertThat(fit("one-thread", study, 20, 1).results().sessions()).isEqualTo(pooled.sessions());
+  }
+
+  @Test
+  void shouldRefuseAnEventWhoseTimeDependsOnTheSession() {
+    Path recording = data.pooled(bySide(), withGo("a", 0.2), withGo("b", 0.3)).file();
+    Path network = folder.resolve("network");
+    Entrain.create(network, "Ncells = 8", "pree = 0.5", "train_duration = 500 ms", "learn_every = 20 ms")
+        .init(InitOptions.rates(recording));
+    Path table = data.table("scan", "silence,from", List.of("1:2,cue", "1:2,go+10ms"));
+    Change silence = new Change.Silence("1:2");
+    for (PerturbJob.Request request : List.of(
+        request(silence, "go-50ms", null), request(new InputChange.Shift("go", 50), null, null),
+        request(new InputChange.Strength("go", 0), null, null), request(null, null, table))) {
+      assertThatThrownBy(() -> PerturbJob.run(request, JobContext.local(1, JobListener.NONE))).hasMessageContainingAll(
+          "go comes 200 to 300 ms", "depending on the session");
+    }
+    assertThat(network.resolve("perturbations")).doesNotExist();
+    assertThat(PerturbJob.run(request(silence, "cue", null), JobContext.local(1, JobListener.NONE)).effects()).hasSize(1);
+  }
+
+  private PerturbJob.Request request(@Nullable Change change, @Nullable String from, @Nullable Path table) {
+    return new PerturbJob.Request(folder.resolve("network"), change, from, null, TimeOrigin.ALIGNMENT_EVENT, table, 2, 0, null, null, null);
+  }
+
+  private String withGo(String name, double goS) {
+    String row = data.session(name, 4, 8, TUNED, "left");
+    data.table(
+        name + "-trials", "start_time,stop_time,side,cue,go",
+        IntStream.range(0, 8).mapToObj(i -> i + "," + (i + 0.5) + ",left," + (i + 0.1) + "," + (i + goS)).toList());
+    return row;
   }
 
   @Test
