@@ -1,17 +1,22 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.experiment.NeuronAttributes;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.metrics.RecordedUnits;
+import io.entrain.perturbation.InputChange;
+import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Warns that the two populations of a fitted network are no cell types, unless the user has named the excitatory units. */
+/** The two populations of a fitted network are no cell types, unless the user has named the excitatory units. */
 final class InferredSigns {
   private static final String COLUMN = "excitatory";
-  private static final Pattern IN_FILTER = Pattern.compile("(?<![\\w'\"])" + COLUMN + "\\b");
+  private static final Pattern IN_FILTER = Pattern.compile("(?<![\\w'\"])" + COLUMN + "\\b", Pattern.CASE_INSENSITIVE);
 
   private InferredSigns() {}
 
@@ -20,20 +25,43 @@ final class InferredSigns {
     return !neurons.has(COLUMN) && IN_FILTER.matcher(filter).find();
   }
 
+  /** Refuses a change that selects by population, if nothing has determined the populations. */
+  static void requireMeaning(Change change, StoredNetwork network) {
+    if (!(change instanceof InputChange) && IN_FILTER.matcher(change.condition()).find() && areUndeclared(network) && !areInferred(network)
+        && areUsedBy(change.condition(), NeuronAttributes.read(network.path(), RecordedUnits.of(network.config()).allNeurons()))) {
+      throw new ConfigException(
+          "%s %s: the label excitatory is arbitrary in %s, because it has neither given cell types nor signs inferred from couplings; "
+              .formatted(change.option(), change.condition(), network.path())
+              + "select by a column of your own, such as \"type == 'exc'\"");
+    }
+  }
+
+  private static boolean hasHidden(StoredNetwork network) {
+    return FitMethod.of(network.config()).hasHiddenPopulation();
+  }
+
+  private static boolean areInferred(StoredNetwork network) {
+    return !hasHidden(network) && StoredDesign.of(network).design().start().couplings();
+  }
+
+  private static boolean areUndeclared(StoredNetwork network) {
+    InitSources sources = network.provenance().sources();
+    return (sources == null || sources.excitatory() == null)
+        && (hasHidden(network) || areInferred(network) || network.provenance().fit() != null);
+  }
+
   /** The warning for results that tell excitatory from inhibitory neurons; empty if these are what the user has declared. */
   static Optional<Warning> warning(StoredNetwork network) {
-    boolean hidden = FitMethod.of(network.config()).hasHiddenPopulation();
-    boolean coupled = StoredDesign.of(network).design().start().couplings();
-    InitSources sources = network.provenance().sources();
-    if ((sources != null && sources.excitatory() != null) || !(hidden || coupled || network.provenance().fit() != null)) {
+    if (!areUndeclared(network)) {
       return Optional.empty();
     }
-    String origin = coupled ? "They are inferred from correlations, in which interneurons often look excitatory." : "They are arbitrary.";
+    String origin =
+        areInferred(network) ? "They are inferred from correlations, in which interneurons often look excitatory." : "They are arbitrary.";
     return Optional.of(
         new Warning(
             Warning.Kind.COUPLINGS,
             "The labels excitatory and inhibitory of this network are not cell types. "
-                + (hidden
+                + (hasHidden(network)
                     ? "All recorded neurons are called excitatory, and the hidden ones are neither."
                     : origin + " If you know the types, fit with `excitatory`.")));
   }

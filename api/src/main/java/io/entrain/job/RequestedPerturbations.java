@@ -29,6 +29,7 @@ public final class RequestedPerturbations {
 
   public static List<PerturbationChoice> of(PerturbJob.Request request, StoredNetwork network) {
     List<PerturbationChoice> choices = read(request, RecordedTrials.in(network.path().resolve(ExperimentFiles.RATES)));
+    choices.forEach(choice -> InferredSigns.requireMeaning(choice.change(), network));
     List<String> events = Stream.concat(times(request).flatMap(BETWEEN_WORDS::splitAsStream), changedEvents(choices)).distinct().toList();
     if (!events.isEmpty()) {
       LearnedRecording.sessions(network.provenance()).forEach(learned -> requireOneTime(events, network.path(), learned));

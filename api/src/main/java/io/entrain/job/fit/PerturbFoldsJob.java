@@ -10,6 +10,7 @@ import io.entrain.job.JobListener;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Reporter;
+import io.entrain.job.RequestedPerturbations;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
 import io.entrain.output.OutputCheck;
@@ -69,6 +70,8 @@ public final class PerturbFoldsJob {
     NetworkReleases.mixture(fits.stream().map(Fit::directory).toList()).ifPresent(reason -> {
       throw new ConfigException(directory + ": " + reason);
     });
+    // A fit that refuses the request must do so before another one has stored its result.
+    fits.forEach(fit -> RequestedPerturbations.of(request, StoredNetwork.in(fit.directory())));
     // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
     RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())

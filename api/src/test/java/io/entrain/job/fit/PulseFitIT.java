@@ -227,7 +227,14 @@ class PulseFitIT {
       assertThat(Entrain.open(network).perturb(Perturbation.silence(filter).during(350, 850).trials(2)).neurons()).as(filter)
           .hasSize(MemoryRecording.UNITS - 1);
     }
-    assertThatThrownBy(() -> silence(network, "!excitatory")).hasMessageContainingAll("selects no neuron", "role == 'hidden'");
+    assertThatThrownBy(() -> silence(network, "id < 0")).hasMessageContainingAll("selects no neuron", "role == 'hidden'");
+  }
+
+  @Test
+  void shouldRefuseTheLabelExcitatoryWhichNothingHasDetermined() {
+    for (Perturbation each : List.of(Perturbation.silence("!Excitatory"), Perturbation.cut("from.excitatory"))) {
+      assertThatThrownBy(() -> Entrain.open(network).perturb(each)).hasMessageContaining("the label excitatory is arbitrary");
+    }
   }
 
   @Test
