@@ -22,6 +22,7 @@ import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecordedCouplings;
+import io.entrain.fit.network.TypeContradictions;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.job.CalibrationStage;
@@ -57,6 +58,9 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     FitSpec spec = plan.spec();
     if (Files.exists(parameterFile())) {
       Continuation.requireHidden(spec, config(), directory);
+    }
+    if (spec.excitatory() != null) {
+      TypeContradictions.requireDirections(estimates.training(), spec.excitatory());
     }
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");

@@ -1,6 +1,7 @@
 package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.ConvertOptions;
@@ -8,6 +9,7 @@ import io.entrain.Entrain;
 import io.entrain.Perturbation;
 import io.entrain.Weights;
 import io.entrain.comparison.StimulationScore;
+import io.entrain.config.ConfigException;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
@@ -103,12 +105,19 @@ class ParadoxicalLightIT {
   }
 
   @Test
+  void shouldAskForTheDirectionIfTheEffectContradictsTheTypesWithoutIt() {
+    assertThatThrownBy(() -> fit(0.6, "", spec(TYPES))).isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("weak contradicts `excitatory`", "paradoxical effect", "state the direction");
+    assertThat(network()).doesNotExist();
+  }
+
+  @Test
   void shouldKeepGivenTypesAndSayThatTheEffectContradictsThem() {
-    FitJob.Result result = fit(0.6, "", spec(TYPES));
+    FitJob.Result result = fit(0.6, "inhibit", spec(TYPES));
     assertThat(result.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.CELL_TYPES).singleElement()
-        .extracting(Warning::message).asString().contains("weak contradicts `excitatory`", "paradoxical effect", "state the direction");
+        .extracting(Warning::message).asString().contains("weak contradicts `excitatory`", "Check the types");
     assertThat(weightsFromInterneurons()).hasSizeGreaterThan(INHIBITORY * (UNITS - INHIBITORY)).allMatch(weight -> weight < 0);
-    assertThat(drive(-0.3)).extracting(EffectVerdict::verdict).containsOnly(Verdict.DOUBTED);
+    assertThat(drive(-0.3).getLast().verdict()).as("the effect on the others").isEqualTo(Verdict.DOUBTED);
   }
 
   @Test

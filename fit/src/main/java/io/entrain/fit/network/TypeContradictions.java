@@ -1,6 +1,7 @@
 package io.entrain.fit.network;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
 import io.entrain.coupling.ResponseDirection;
 import io.entrain.coupling.StimulationResponse;
 import io.entrain.files.SafeText;
@@ -23,6 +24,17 @@ import java.util.stream.IntStream;
 public final class TypeContradictions {
   private TypeContradictions() {}
 
+  /** {@code mayBeParadoxical}: whether the direction of the light, which is not stated, could resolve it. */
+  private record Contradiction(String text, boolean mayBeParadoxical) {}
+
+  /** Refuses to learn light on interneurons whose effect would be missed only because its direction is not stated. */
+  public static void requireDirections(TrainingSet training, String excitatory) {
+    List<Stimulation> undirected = training.learnedStimulations().stream().filter(each -> each.dose().direction().isEmpty()).toList();
+    find(training, excitatory, undirected).stream().filter(Contradiction::mayBeParadoxical).findFirst().ifPresent(found -> {
+      throw new ConfigException(found.text());
+    });
+  }
+
   /**
    * Returns a warning for each such stimulation.
    *
@@ -30,9 +42,13 @@ public final class TypeContradictions {
    * @param ofNetwork its stimulations, which say how it simulates them
    */
   public static List<String> of(TrainingSet training, String excitatory, List<Stimulation> ofNetwork) {
+    return find(training, excitatory, ofNetwork).stream().map(Contradiction::text).distinct().toList();
+  }
+
+  private static List<Contradiction> find(TrainingSet training, String excitatory, List<Stimulation> ofNetwork) {
     AttributeTable all = training.description().neurons();
     CellTypes types = CellTypes.of(all, excitatory);
-    List<String> warnings = new ArrayList<>();
+    List<Contradiction> found = new ArrayList<>();
     for (TrainingTrials session : training.sessions()) {
       List<Stimulation> learned = session.part().stimulations(ofNetwork).stream().filter(Stimulation::learned).toList();
       if (learned.isEmpty()) {
@@ -41,13 +57,13 @@ public final class TypeContradictions {
       AttributeTable neurons = all.select(session.part().neurons());
       CellTypes ownTypes = types.select(session.part().neurons());
       for (StimulationResponse response : StimulationResponse.of(session.read(), learned)) {
-        contradiction(response, neurons, ownTypes).ifPresent(warnings::add);
+        contradiction(response, neurons, ownTypes).ifPresent(found::add);
       }
     }
-    return warnings.stream().distinct().toList();
+    return found;
   }
 
-  private static Optional<String> contradiction(StimulationResponse response, AttributeTable neurons, CellTypes types) {
+  private static Optional<Contradiction> contradiction(StimulationResponse response, AttributeTable neurons, CellTypes types) {
     Stimulation stimulation = response.stimulation();
     LocalCircuit circuit = LocalCircuit.of(stimulation, neurons, types);
     Optional<Direction> inNetwork =
@@ -57,21 +73,23 @@ public final class TypeContradictions {
     for (Map.Entry<String, int[]> area : neurons.select(others).groups(TestResults.AREA).entrySet()) {
       Estimate changeHz = response.changeHz(Vectors.select(others, area.getValue()));
       if (changeHz.isBeyondErrors() && possibleSign * changeHz.mean() < 0) {
-        return Optional.of(text(stimulation, circuit.cellType(), inNetwork.orElseThrow(), area.getKey(), changeHz.mean()));
+        return Optional.of(describe(stimulation, circuit.cellType(), inNetwork.orElseThrow(), area.getKey(), changeHz.mean()));
       }
     }
     return Optional.empty();
   }
 
-  private static String text(Stimulation stimulation, int cellType, Direction direction, String area, double changeHz) {
-    String remedy = cellType < 0 && stimulation.dose().direction().isEmpty()
-        ? "This may be the paradoxical effect: state the direction of the light in the table of `stimulations`, convert, "
-            + "and fit in a new directory."
+  private static Contradiction describe(Stimulation stimulation, int cellType, Direction direction, String area, double changeHz) {
+    boolean mayBeParadoxical = cellType < 0 && stimulation.dose().direction().isEmpty();
+    String remedy = mayBeParadoxical
+        ? "This may be the paradoxical effect: state the direction of the light, excite or inhibit, in the column direction of the "
+            + "table of `stimulations`, and convert again."
         : "It may pass through neurons that were not recorded. Check the types, or fit without `excitatory`.";
-    return ("Stimulation %s contradicts `excitatory`: its %s neurons fire %s, and the rate of the other neurons%s %s. Weights of that "
-        + "type cannot cause this, so the network misses the effect. %s").formatted(
+    String text = ("Stimulation %s contradicts `excitatory`: its %s neurons fire %s, and the rate of the other neurons%s %s. Weights of "
+        + "that type cannot cause this, so the network misses the effect. %s").formatted(
             SafeText.printableWords(stimulation.name()), cellType < 0 ? "inhibitory" : "excitatory",
             direction == Direction.EXCITE ? "more" : "less", area.isEmpty() ? "" : " of " + SafeText.printableWords(area),
             changeHz > 0 ? "rises" : "falls", remedy);
+    return new Contradiction(text, mayBeParadoxical);
   }
 }
