@@ -101,7 +101,7 @@ final class FitBrief {
     if (failed) {
       return "The fit has failed: the network explains much less than its baseline.";
     } else if (compared.results().respondsOnlyToStimulations()) {
-      return "The neurons respond only to the stimulations, so judge the network by these.";
+      return "Judge the network by the stimulations: without them, these trials show too little signal.";
     } else if (compared.heldOutFold() == 0) {
       return "The network is trained, but no trials are known to be held out for a score.";
     } else if (!score.hasSignal() || !score.baseline().isKnown() || score.hasNegativeBaseline()) {
