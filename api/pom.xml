@@ -99,9 +99,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
-              <!-- The API, and the two types of jobs that its results have. -->
+              <!-- The API, and the types of jobs that its results and errors have. -->
               <sourceFileIncludes>
                 <include>io/entrain/*.java</include>
+                <include>io/entrain/job/FailedFitException.java</include>
                 <include>io/entrain/job/FitVerdict.java</include>
                 <include>io/entrain/job/Warning.java</include>
               </sourceFileIncludes>

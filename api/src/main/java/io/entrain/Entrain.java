@@ -17,6 +17,7 @@ import io.entrain.job.AnalyseJob;
 import io.entrain.job.Checkpoints;
 import io.entrain.job.CompareJob;
 import io.entrain.job.ExportJob;
+import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.PerturbJob;
@@ -143,9 +144,11 @@ public final class Entrain {
    *
    * @param directory a new data directory, one with a parameter file, or that of an earlier fit to this recording
    * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   * @throws FailedFitException if the network explains much less than its baseline
    */
   public static FitResult fit(Path directory, Path recording, FitOptions options) {
     FitJob.Result result = options.run(directory, recording);
+    FailedFitException.throwIfFailed(directory, result.warnings());
     return FitResult.of(open(directory), result);
   }
 
@@ -156,6 +159,7 @@ public final class Entrain {
    * @param directory gets a data directory for each fit
    * @param options those of all fits, without a fold; the seed is 1 by default
    * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   * @throws FailedFitException if a network explains much less than its baseline; all fits are made first
    */
   public static CrossValidation crossValidate(Path directory, Path recording, FitOptions options) {
     return options.crossValidate(directory, recording, null);

@@ -3,6 +3,7 @@ package io.entrain;
 import io.entrain.config.ConfigException;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.job.FailedFitException;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import java.nio.file.Path;
@@ -128,7 +129,10 @@ public final class FitOptions {
   CrossValidation crossValidate(Path directory, Path recording, @Nullable Integer seeds) {
     CrossValidationJob.Request request = new CrossValidationJob.Request(directory, recording, spec(), seeds);
     ProgressAdapter listener = new ProgressAdapter(progress);
-    return new CrossValidation(
-        directory, listener.train(() -> CrossValidationJob.run(request, listener.context(threads))), threads, progress);
+    CrossValidationJob.Result result = listener.train(() -> CrossValidationJob.run(request, listener.context(threads)));
+    if (result.complete()) {
+      FailedFitException.throwIfFailed(directory, result.warnings());
+    }
+    return new CrossValidation(directory, result, threads, progress);
   }
 }

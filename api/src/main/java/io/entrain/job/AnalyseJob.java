@@ -67,6 +67,7 @@ public final class AnalyseJob {
     if (request.directories().size() > 1) {
       reporter.outputs().require(request.directories().getFirst(), ResultFiles.AGREEMENT);
     }
+    request.directories().forEach(path -> Checkpoints.requireUsable(path, request.checkpoint()));
     List<Network> networks = new ArrayList<>();
     for (Path path : request.directories()) {
       ExperimentDirectory directory = ExperimentDirectory.open(path);

@@ -1,10 +1,17 @@
 package io.entrain.job;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.files.Json;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.provenance.StoredNetwork;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +24,26 @@ public final class Checkpoints {
     return Optional.ofNullable(requested).or(
         () -> ProvenanceFile.stored(directory.path()).map(Provenance::selection)
             .filter(selection -> selection.appliesTo(store(directory).list())).map(selection -> new RestorePoint.Loop(selection.loop())));
+  }
+
+  /** Refuses the checkpoint that a failed fit has selected, unless the user asks for a checkpoint. */
+  static void requireUsable(Path directory, @Nullable RestorePoint requested) {
+    if (requested == null && hasFailed(directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
+      chosen(StoredNetwork.in(directory).directory(), null).ifPresent(selected -> {
+        throw new ConfigException(
+            ("%s: its fit has failed, because the network explains much less than the baseline; fit again in a new directory. To use it "
+                + "all the same, name a checkpoint with `restore`: latest, or loop %s, which the fit has scored")
+                .formatted(directory, selected.text()));
+      });
+    }
+  }
+
+  private static boolean hasFailed(Path summary) {
+    try {
+      return Json.readExact(Files.readString(summary), JsonNode.class).path("warnings").findValuesAsText("kind").contains("failed_fit");
+    } catch (IOException | IllegalArgumentException _) {
+      return false; // no fit is complete
+    }
   }
 
   /** As {@link #chosen}, and otherwise the newest. */

@@ -41,6 +41,7 @@ public final class ExportJob {
 
   private static Result run(Request request, Reporter reporter) {
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    Checkpoints.requireUsable(request.directory(), request.checkpoint());
     directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
         .forEach(model -> request.format().requireCells(model.value()));
     Path folder = Objects.requireNonNullElse(request.folder(), directory.path().resolve(request.format().folder()));

@@ -18,7 +18,7 @@ public final class OptionNames {
       "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
       "window",
       "sessions", "simultaneous", "unit_id", "variability",
-      "trial_id", "session_id", "blocks", "impute_conditions", "into", "save_in");
+      "trial_id", "session_id", "blocks", "impute_conditions", "into", "save_in", "restore");
 
   private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
   private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");

@@ -28,6 +28,7 @@ public final class RequestedPerturbations {
   private RequestedPerturbations() {}
 
   public static List<PerturbationChoice> of(PerturbJob.Request request, StoredNetwork network) {
+    Checkpoints.requireUsable(network.path(), request.checkpoint());
     List<PerturbationChoice> choices = read(request, RecordedTrials.in(network.path().resolve(ExperimentFiles.RATES)));
     choices.forEach(choice -> InferredSigns.requireMeaning(choice.change(), network));
     List<String> events = Stream.concat(times(request).flatMap(BETWEEN_WORDS::splitAsStream), changedEvents(choices)).distinct().toList();

@@ -54,6 +54,7 @@ public final class TestJob {
   private TestJob() {}
 
   public static Result run(Request request, JobContext context) {
+    Checkpoints.requireUsable(request.directory(), request.checkpoint());
     return run(request, ExperimentDirectory.open(request.directory()), context);
   }
 

@@ -9,6 +9,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.StorageException;
+import io.entrain.job.FailedFitException;
 import io.entrain.learning.DivergenceException;
 import io.entrain.plot.FigureException;
 import io.entrain.simulation.DeviceFailedException;
@@ -55,7 +56,8 @@ final class ErrorReport {
       case InvalidPathException name -> report(err, FileNames.refusal(name), ExitCode.BAD_INPUT);
       case ControlException control -> report(err, withAdvice(line, control), code(control));
       case UncheckedIOException io -> report(err, ioMessage(Objects.requireNonNull(io.getCause())), ExitCode.BAD_INPUT);
-      case DivergenceException _, DeviceFailedException _ -> report(err, String.valueOf(reason.getMessage()), ExitCode.FAILED);
+      case DivergenceException _, DeviceFailedException _, FailedFitException _ ->
+          report(err, String.valueOf(reason.getMessage()), ExitCode.FAILED);
       default -> report(err, "unexpected error: " + reason + "; run the command with --debug for details", ExitCode.FAILED);
     };
   }

@@ -53,10 +53,12 @@ class RealisticFitIT {
   /** The weights of the inputs hardly learn with this penalty, and none is tonic, so the rates are wrong despite right couplings. */
   @Test
   void shouldNameWrongRatesAndNotPassTheConnectivityCheckIfTheFitHasFailed() {
-    String out = CommandRun.succeed(
-        "fit", folder.resolve("failed"), recording(), "--seed", 1, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6",
+    Path network = folder.resolve("failed");
+    CommandRun fit = CommandRun.of(
+        "fit", network, recording(), "--seed", 1, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6",
         "--set", "feedforward_rates.args.tonic = 0", "--format", "svg");
-    assertThat(out).contains("the mean rate differs from the recorded one", "Hz instead of", "  Network  ", "This fit has failed")
+    assertThat(fit.out()).contains("the mean rate differs from the recorded one", "Hz instead of", "  Network  ", "This fit has failed")
         .doesNotContain("check: passed");
+    assertThat(fit.code()).isOne();
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.cli.output;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.SafeText;
+import io.entrain.job.FailedFitException;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.fit.CrossValidationJob;
@@ -42,8 +43,10 @@ public final class CrossValidationOutput extends JobConsole {
       console.print(result);
       if (!result.complete()) {
         screen.lineInEveryForm("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
+        return false;
       }
-      return result.complete();
+      FailedFitException.throwIfFailed(request.directory(), result.warnings());
+      return true;
     }
   }
 

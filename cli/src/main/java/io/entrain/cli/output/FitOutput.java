@@ -8,6 +8,7 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.files.DerivedFiles;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
+import io.entrain.job.FailedFitException;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobEvent;
@@ -86,6 +87,7 @@ public final class FitOutput extends TrainOutput {
     try (FitOutput console = new FitOutput(screen, command, request.directory(), format)) {
       FitJob.Result result = FitJob.run(request, contexts.of(console));
       console.printAll(result);
+      FailedFitException.throwIfFailed(request.directory(), result.warnings());
       return result.evaluation().isPresent();
     }
   }

@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -61,7 +62,10 @@ final class JobStages {
     try (JobOutput output = ServiceLoader.load(JobOutput.Provider.class).findFirst()
         .map(provider -> provider.open(order.job(), order.directory(), supervisor::print)).orElse(JobOutput.NONE)) {
       Optional<JobResult> result = new JobStages(order, supervisor, output).run();
-      result.ifPresent(complete -> complete.write(order.directory(), order.run()));
+      result.ifPresent(complete -> {
+        complete.write(order.directory(), order.run());
+        FailedFitException.throwIfFailed(order.directory(), complete.warnings());
+      });
       return result.isPresent();
     }
   }

@@ -3,6 +3,7 @@ package io.entrain.cluster.run;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.RunLockedException;
+import io.entrain.job.FailedFitException;
 import io.entrain.learning.DivergenceException;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkPartLostException;
@@ -93,7 +94,7 @@ public enum FailureKind {
       case ClaimLostException _ -> CLAIM_LOST;
       case DivergenceException _ -> DIVERGED;
       case OutOfMemoryError _ -> OUT_OF_MEMORY;
-      case DataFileException _ -> BAD_INPUT;
+      case DataFileException _, FailedFitException _ -> BAD_INPUT;
       case ConfigException refusal -> refusal.getCause() instanceof RunLockedException ? OCCUPIED : BAD_INPUT;
       case DeviceFailedException _ -> DEVICE;
       case NetworkPartLostException _ -> LOSS;

@@ -206,7 +206,7 @@ class LostMessagesIT {
     assertSameFiles(remote, local, "sweep/.*(test\\.h5|sweep\\.csv)", 4);
   }
 
-  /** Without inputs and with this penalty, the network learns nothing. So the training warns, and stops early. */
+  /** Without inputs and with this penalty, the network learns nothing. So the training warns and stops early, and the fit fails. */
   private void fit() throws Exception {
     String spikes = new SplittableRandom(1).doubles(2000, 0, 4).filter(time -> time % 0.2 < 0.1).sorted()
         .mapToObj(time -> (int) (1e6 * time) % 20 + "," + time + "\n")
@@ -220,7 +220,8 @@ class LostMessagesIT {
     // The fit must get node a, so that its reports cross the network. The run before it frees its nodes only after its end.
     Awaitility.await().atMost(TIMEOUT).until(
         () -> ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new).nodes().stream().allMatch(each -> each.run().isEmpty()));
-    awaitEnd(submit("fit", RunOptions.of(new Job.Fit("step.h5", spec, null)), 1), RunState.COMPLETED);
+    RunView ended = awaitEnd(submit("fit", RunOptions.of(new Job.Fit("step.h5", spec, null)), 1), RunState.FAILED);
+    assertThat(ended.progress().reason()).contains("This fit has failed");
     assertSameFiles(folder.resolve("root/fit"), folder.resolve("fit"), "test\\.h5", 1);
   }
 
