@@ -81,7 +81,8 @@ class CrossValidation:
     ``denoised_baseline`` have, and whether the connectivity check was possible (``checked``) and passed (``determined``).
     ``release`` is the version of Entrain that made the fit.
     The attributes ``explained``, ``baseline``, ``difference``,
-    ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over folds and its standard ``error``.
+    ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over all folds, weighted by their explainable variance,
+    and its standard ``error``.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
     Each of the ``warnings`` has a ``kind`` and a ``message``.
     """

@@ -42,7 +42,8 @@ class StoredResultsTest(unittest.TestCase):
         recording = entrain.convert(session(), self.folder / "halves.h5", trials=TABLE, window=(0.1, 0.5), folds=2)
         study = entrain.cross_validate(self.folder / "study", recording, nloops=3, no_couplings=True)
         self.assertEqual(list(study.scores.fold), [1, 2])
-        self.assertAlmostEqual(study.explained.mean, study.scores.explained.mean())
+        weights = [network.comparison["variance"].explainable[-1] for network in study.networks if network.comparison]
+        self.assertAlmostEqual(study.explained.mean, np.average(study.scores.explained, weights=weights))
         self.assertEqual(entrain.CrossValidation.open(study.directory).explained, study.explained)
         baselines = [network.comparison.denoised_baseline / 100 for network in study.networks if network.comparison]
         np.testing.assert_allclose(study.scores.denoised_baseline, baselines)

@@ -68,7 +68,7 @@ final class MethodsParagraph {
     return "%s, and report the noise-corrected R\u00b2 in the held-out trials (%s) beside that of the %s PSTH of the training trials"
         .formatted(
             folds == 1 ? "we held out one fold of the trials" : "we used " + folds + "-fold cross-validation over trials" + seeds,
-            folds == 1 ? "\u00b1 s.e. over neurons and conditions" : "mean \u00b1 s.e. over folds",
+            folds == 1 ? "\u00b1 s.e. over neurons and conditions" : "mean \u00b1 s.e. over folds, weighted by their explainable variance",
             fits.stream().allMatch(FitMethods::isDenoised) ? "denoised" : "smoothed");
   }
 }

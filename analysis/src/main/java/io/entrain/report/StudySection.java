@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.FoldScore;
-import io.entrain.comparison.VarianceShare;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
@@ -13,10 +12,10 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.ProvenanceFile;
-import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResults;
+import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +33,6 @@ import java.util.stream.Stream;
 record StudySection(Path directory, List<FoldScore> scores) {
   /** Effects in single fits. Further perturbations are only counted. */
   private static final int MAX_EFFECTS = 10_000;
-  private static final List<String> SHARES = List.of("explained", "denoised_explained", "psth_explained");
 
   /** A row of a table, and the fold that it belongs to. */
   private record Row(int fold, AttributeTable table, int index) {
@@ -45,11 +42,6 @@ record StudySection(Path directory, List<FoldScore> scores) {
 
     double number(String column) {
       return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
-    }
-
-    /** As {@link VarianceShare#hasScore}, for shares in per cent. */
-    boolean hasScore() {
-      return SHARES.stream().anyMatch(column -> new VarianceShare.Share(number(column) / 100, number(column + "_error") / 100).isKnown());
     }
   }
 
@@ -62,9 +54,9 @@ record StudySection(Path directory, List<FoldScore> scores) {
       ObjectNode fit = fits.addObject().put("name", name).putNull("score");
       Optional.ofNullable(byName.get(name)).ifPresent(score -> describe(score, fit));
     }
-    json.putObject("means").<ObjectNode>set("explained", mean(FoldScore::explained)).<ObjectNode>set("baseline", mean(FoldScore::baseline))
-        .<ObjectNode>set("denoised_baseline", mean(FoldScore::denoisedBaseline))
-        .set("difference", mean(score -> score.explained() - score.denoisedBaseline()));
+    FoldMeans means = FoldMeans.of(scores);
+    json.putObject("means").<ObjectNode>set("explained", Json.of(means.explained())).<ObjectNode>set("baseline", Json.of(means.baseline()))
+        .<ObjectNode>set("denoised_baseline", Json.of(means.denoisedBaseline())).set("difference", Json.of(means.denoisedDifference()));
     NetworkReleases.mixture(scores.stream().map(FoldScore::directory).toList()).ifPresent(text -> json.put("release_warning", text));
     addGroups(json, "areas");
     addGroups(json, "sessions");
@@ -86,34 +78,22 @@ record StudySection(Path directory, List<FoldScore> scores) {
     fit.put("couplings", StoredDesign.of(StoredNetwork.in(score.directory())).keepsCouplings());
   }
 
-  private ObjectNode mean(ToDoubleFunction<FoldScore> value) {
-    return Json.of(FoldScore.overFolds(scores, FoldScore::fold, value));
-  }
-
   /** The means over folds for each area or session, with the columns of the table of one fit. */
   private void addGroups(ObjectNode json, String kind) {
-    Stream<Row> rows = scores.stream().filter(StudySection::hasOwnComparison).flatMap(score -> {
-      Path file = score.directory().resolve("comparison-" + kind + ".csv");
-      AttributeTable table = Files.exists(file) ? AttributeCsv.read(file) : AttributeTable.ofRows(0);
-      return IntStream.range(0, table.has("name") ? table.rows() : 0).mapToObj(index -> new Row(score.fold(), table, index));
-    });
-    for (List<Row> group : grouped(rows, "name")) {
+    FoldMeans.ofGroups(scores, kind).forEach((name, means) -> {
       ObjectNode table = json.withObjectProperty(kind);
-      Stream.of("name", "neurons").forEach(column -> table.withArrayProperty(column).add(group.getFirst().text(column)));
-      List<Row> known = group.stream().filter(Row::hasScore).toList();
-      table.withArrayProperty("scored_fits").add(known.size() + " of " + scores.size());
-      for (String column : SHARES) {
-        Estimate share = FoldScore.overFolds(known, Row::fold, row -> row.number(column));
-        table.withArrayProperty(column).add(Objects.toString(Series.number(share.mean()), ""));
-        table.withArrayProperty(column + "_error").add(Objects.toString(Series.number(share.error()), ""));
-      }
-    }
+      table.withArrayProperty("name").add(name);
+      table.withArrayProperty("neurons").add(means.neurons());
+      table.withArrayProperty("scored_fits").add(means.fits() + " of " + scores.size());
+      addShare(table, "explained", means.explained());
+      addShare(table, "denoised_explained", means.denoisedBaseline());
+      addShare(table, "psth_explained", means.baseline());
+    });
   }
 
-  /** A later comparison may have replaced the tables with those of other weights or trials. */
-  private static boolean hasOwnComparison(FoldScore score) {
-    return ResultInputs.ofComparison(score.directory())
-        .filter(inputs -> inputs.fold() == score.fold() && inputs.weightsDigest().equals(score.weightsDigest())).isPresent();
+  private static void addShare(ObjectNode table, String column, Estimate share) {
+    table.withArrayProperty(column).add(Objects.toString(Series.number(100 * share.mean()), ""));
+    table.withArrayProperty(column + "_error").add(Objects.toString(Series.number(100 * share.error()), ""));
   }
 
   private void addEffects(ObjectNode json) {

@@ -84,14 +84,15 @@ public final class ComparisonTables {
     CsvTable table = new CsvTable(
         "trials", "neurons", "explainable", "explainable_error", "explained", "explained_error", "group", "psth_explained",
         "psth_explained_error", "denoised_explained", "denoised_explained_error", "name", "denoised_difference",
-        "denoised_difference_error");
+        "denoised_difference_error", "explained_of_total", "psth_explained_of_total", "denoised_explained_of_total");
     for (VarianceShare share : shares) {
       table.add(
           share.trialCount(), share.neuronCount(), 100 * share.explainable().value(), 100 * share.explainable().error(),
           100 * share.explained().value(), 100 * share.explained().error(),
           share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
           100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error(),
-          share.neurons(), 100 * share.reportedDifference().value(), 100 * share.reportedDifference().error());
+          share.neurons(), 100 * share.reportedDifference().value(), 100 * share.reportedDifference().error(),
+          100 * share.ofTotal().network(), 100 * share.ofTotal().mean(), 100 * share.ofTotal().denoised());
     }
     return table;
   }

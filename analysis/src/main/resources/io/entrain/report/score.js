@@ -93,8 +93,7 @@ const GroupScores = ({ id, kind }) => {
   const counts = table.scored_fits ? [table.scored_fits] : [];
   return html`<section id=${id}><h2>Scores by ${kind}</h2>
     <p class="soft">Noise-corrected R² ± standard error over ${data.fits ? "folds" : "neurons and conditions"}, in the same trials as
-      the main score. A dash means that noise hides the responses.
-      ${data.fits && " A fit in whose held-out trials it does so is left out of the means."}</p>
+      the main score. A dash means that noise hides the responses.</p>
     <${Table} columns=${[{ name: kind, wide: true }, ...numberColumns("neurons", "network", "denoised baseline", "PSTH baseline"),
       ...numberColumns(...counts.map(() => "fits in the means"))]}
       rows=${table.name.map((name, row) =>

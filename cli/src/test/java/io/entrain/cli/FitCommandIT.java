@@ -227,8 +227,8 @@ class FitCommandIT {
   void shouldSayThatARecordingContainsOnlyNoise() throws IOException {
     assertThat(fitImaging(_ -> 1).out()).contains("too little signal");
     assertThat(Files.readAllLines(temporary.resolve("network/comparison-variance.csv"))).as("the report and Python read the difference")
-        .satisfies(lines -> assertThat(lines.getFirst()).endsWith(",denoised_difference,denoised_difference_error")).last().asString()
-        .startsWith("4,").contains("held out").endsWith(",,");
+        .satisfies(lines -> assertThat(lines.getFirst()).contains(",denoised_difference,denoised_difference_error,")).last().asString()
+        .startsWith("4,").contains("held out").matches(".*,,(,[^,]*){3}");
   }
 
   @Test

@@ -55,12 +55,17 @@ record ResponseVariances(int trialCount, List<Series> series) {
       return new VarianceShare(
           trials, trialCount, name, sizes.getOrDefault(name, 0), Share.of(own.values(Series::signal), own.values(Series::total)),
           own.ofSignal(Series::byNetwork), own.ofSignal(Series::byMean), own.ofSignal(Series::byDenoised),
-          PairedDifference.share(own.series, trialCount));
+          PairedDifference.share(own.series, trialCount),
+          new VarianceShare.OfTotal(own.ofTotal(Series::byNetwork), own.ofTotal(Series::byMean), own.ofTotal(Series::byDenoised)));
     }).toList();
   }
 
   Share ofSignal(ToDoubleFunction<Series> part) {
     return Share.of(values(part), values(Series::signal));
+  }
+
+  private double ofTotal(ToDoubleFunction<Series> part) {
+    return Share.of(values(part), values(Series::total)).value();
   }
 
   private double[] values(ToDoubleFunction<Series> value) {

@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.recording.SessionPart;
 import java.util.Arrays;
 import java.util.List;
@@ -16,10 +17,11 @@ import java.util.stream.IntStream;
  * @param explainedByMean share that the mean of the fitted trials explains; NaN if these are no held-out trials
  * @param explainedByDenoised the same for the denoised estimate from the fitted trials
  * @param denoisedDifference the share of the network minus that of the denoised estimate, with its paired standard error over trials
+ * @param ofTotal what a cross-validation sums over folds
  */
 public record VarianceShare(
     String trials, int trialCount, String neurons, int neuronCount, Share explainable, Share explained, Share explainedByMean,
-    Share explainedByDenoised, Share denoisedDifference) {
+    Share explainedByDenoised, Share denoisedDifference, @JsonIgnore OfTotal ofTotal) {
   public static final String HELD_OUT = "held out";
 
   private static final double MIN_OF_BASELINE = 0.7;
@@ -39,7 +41,8 @@ public record VarianceShare(
       return Double.isFinite(value) && !(error >= MOST_ERROR);
     }
 
-    static Share of(double[] parts, double[] wholes) {
+    /** The ratio of two sums, and its standard error over their terms. */
+    public static Share of(double[] parts, double[] wholes) {
       double whole = Arrays.stream(wholes).sum();
       if (!(whole > 0)) {
         return UNKNOWN;
@@ -50,10 +53,13 @@ public record VarianceShare(
     }
   }
 
+  /** The explained variances as shares of the total one. Unlike the scores, they exist also if no variance is explainable. */
+  public record OfTotal(double network, double mean, double denoised) {}
+
   /** The same share under another name of its trials. */
   public VarianceShare withTrials(String name) {
     return new VarianceShare(
-        name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean, explainedByDenoised, denoisedDifference);
+        name, trialCount, neurons, neuronCount, explainable, explained, explainedByMean, explainedByDenoised, denoisedDifference, ofTotal);
   }
 
   /** The share by which a network is judged: that of the denoised baseline, or of the mean if that is not known. */

@@ -107,7 +107,8 @@ class PairedDifferenceTest {
     Share ofBaseline = new Share(baseline, baselineError);
     VarianceShare score = new VarianceShare(
         VarianceShare.HELD_OUT, 20, "all", 10, new Share(explainable, 0.05), new Share(baseline + 0.02, 0.1), ofBaseline, ofBaseline,
-        difference);
+        difference,
+        new VarianceShare.OfTotal(0, 0, 0));
     assertThat(score.reportedDifference()).isEqualTo(reported ? difference : Share.UNKNOWN);
   }
 }

@@ -38,6 +38,7 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Refits;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
+import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ public final class CrossValidationJob {
    *
    * @param complete false if the job was stopped; the same request continues it
    * @param fits those that are complete, by fold and then by seed
-   * @param explained the mean over folds of the share that the networks explain, and its standard error
+   * @param explained the share that the networks explain in all folds together, and its standard error over folds
    * @param baseline the same for the PSTH of the training trials
    * @param difference the same for the first minus the second
    * @param denoisedBaseline the same for the denoised estimate from the training trials
@@ -322,20 +323,20 @@ public final class CrossValidationJob {
     List<FoldOutcome> ended = fits.stream().map(outcomes::get).toList();
     List<FoldScore> scores = ended.stream().map(FoldOutcome::score).toList();
     CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
-    long unknown = scores.stream().filter(score -> Double.isNaN(score.explained())).count();
-    if (unknown > 0) {
+    FoldMeans means = FoldMeans.of(scores);
+    if (!scores.isEmpty() && Double.isNaN(means.explained().mean())) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
-          "%d of the %d fits have no score and are left out of the mean, because noise hides the responses in their held-out trials; "
-              .formatted(unknown, scores.size()) + "convert with fewer `folds`.");
+          "The fits have no mean score, because noise hides the responses in held-out trials; convert with fewer `folds`.");
+    } else if (means.fits() < scores.size()) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "%d of the %d fits are left out of the mean, because their held-out trials are too few, or their tables of scores are gone."
+              .formatted(scores.size() - means.fits(), scores.size()));
     }
     boolean complete = fits.size() == plan.folds() * plan.seeds();
     return new Result(
-        complete, scores, FoldScore.overFolds(scores, FoldScore::fold, FoldScore::explained),
-        FoldScore.overFolds(scores, FoldScore::fold, FoldScore::baseline),
-        FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.baseline()),
-        FoldScore.overFolds(scores, FoldScore::fold, FoldScore::denoisedBaseline),
-        FoldScore.overFolds(scores, FoldScore::fold, score -> score.explained() - score.denoisedBaseline()),
+        complete, scores, means.explained(), means.baseline(), means.difference(), means.denoisedBaseline(), means.denoisedDifference(),
         complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings());
   }
 

@@ -10,6 +10,8 @@ import io.entrain.Entrain;
 import io.entrain.FitOptions;
 import io.entrain.LearningCurve;
 import io.entrain.Perturbation;
+import io.entrain.attributes.AttributeCsv;
+import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.fit.FitSpec;
@@ -28,10 +30,8 @@ import io.entrain.verdict.FoldEffects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,13 +82,16 @@ class CrossValidationJobIT {
   }
 
   @Test
-  void shouldAverageTheSeedsOfAFoldBeforeItComputesTheError() {
-    double[] folds = IntStream.range(0, CoupledRecording.FOLDS)
-        .mapToDouble(fold -> (result.fits().get(2 * fold).explained() + result.fits().get(2 * fold + 1).explained()) / 2).toArray();
-    double mean = (folds[0] + folds[1] + folds[2]) / 3;
-    double variance = Arrays.stream(folds).map(score -> (score - mean) * (score - mean)).sum() / 2;
-    assertThat(result.explained().mean()).isCloseTo(mean, within(1e-12)).isGreaterThan(0.6);
-    assertThat(result.explained().error()).isCloseTo(Math.sqrt(variance / 3), within(1e-12));
+  void shouldWeightTheFitsByTheirExplainableVariance() {
+    double parts = 0;
+    double wholes = 0;
+    for (FoldScore fit : result.fits()) {
+      AttributeTable shares = AttributeCsv.read(fit.directory().resolve("comparison-variance.csv"));
+      double explainable = shares.number("explainable", shares.rows() - 1);
+      parts += fit.explained() * explainable;
+      wholes += explainable;
+    }
+    assertThat(result.explained().mean()).isCloseTo(parts / wholes, within(1e-12)).isGreaterThan(0.6);
     assertThat(result.files().getFirst()).content().hasLineCount(7).contains("fold3-seed8");
   }
 

@@ -50,7 +50,8 @@ class VerdictRulesTest {
   private static VarianceShare judged(Share explainable, Share explained, double byMean, double pairedError) {
     return new VarianceShare(
         "held out", 20, "all", NEURONS, explainable, explained, new Share(0.1, 0.02), new Share(byMean, 0.02),
-        new Share(explained.value() - byMean, pairedError));
+        new Share(explained.value() - byMean, pairedError),
+        new VarianceShare.OfTotal(0, 0, 0));
   }
 
   /** Of a network that explains the same of each neuron. */
@@ -205,7 +206,8 @@ class VerdictRulesTest {
   void shouldBlameTheRecordingIfEvenTheBaselineIsNegative() {
     VarianceShare weak = new VarianceShare(
         VarianceShare.HELD_OUT, 40, "all", 30, new Share(0.2, 0.05), new Share(-1.58, 0.3), new Share(-1.6, 0.4), new Share(-1.49, 0.56),
-        new Share(-0.09, 0.05));
+        new Share(-0.09, 0.05),
+        new VarianceShare.OfTotal(0, 0, 0));
     assertThat(weak.isPoor()).isFalse();
     assertThat(VerdictRules.of(weak, comparison(all(-1.58), -1.49, 0), true, TILED, false, Optional.empty()).text())
         .contains("too little signal").doesNotContain("below the baseline");
