@@ -43,7 +43,8 @@ public final class ResultsCommand extends BaseCommand {
         console.screen.result(listed);
       }
       table.lines().forEach(console.screen::line);
-      results.stream().map(listed -> listed.result().message()).filter(message -> !message.isEmpty()).forEach(console.screen::line);
+      results.stream().map(ListedResult::result).map(StoredResult::message).filter(message -> !message.isEmpty())
+          .forEach(console.screen::line);
     }
     return ExitCode.OK;
   }
