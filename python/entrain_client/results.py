@@ -220,9 +220,10 @@ class PerturbationResults:
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
         """Reads the results with the verdicts and warnings beside them."""
-        upgrades = (stored.upgraded(file.parents[1], f"perturbations/{file.stem}{ending}") for ending in ("-verdicts.csv", ".h5"))
-        review = read_json(file.with_suffix(".json")) or next(filter(None, upgrades), None)
-        if review is None:
+        review = read_json(file.with_suffix(".json"))
+        for ending in "-verdicts.csv", ".h5":
+            review = review or stored.upgraded(file.parents[1], f"perturbations/{file.stem}{ending}")
+        if not review:
             raise EntrainError(f"{file}: has no verdicts, because the perturbation was interrupted; repeat it")
         return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
 
