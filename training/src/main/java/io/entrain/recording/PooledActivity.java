@@ -4,7 +4,6 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeDatasets;
 import java.util.List;
-import java.util.Optional;
 
 /** The activity of several sessions, each in a group of the file, with its own numbers of neurons. */
 public record PooledActivity(List<SessionPart> parts, List<RecordedActivity> sessions) implements RecordedActivity {
