@@ -170,6 +170,7 @@ public final class AttributeTable implements Condition.Columns {
   }
 
   /** The cells of a column; empty texts if there is no such column. */
+  @Override
   public List<String> texts(String column) {
     String[] cells = cells(column);
     return cells == null ? Collections.nCopies(rows, "") : List.of(cells);

@@ -88,6 +88,11 @@ public final class ConnectionRule implements PermittedSynapses {
       public boolean isBoolean(String column) {
         return neurons.isBoolean(column.substring(column.indexOf('.') + 1));
       }
+
+      @Override
+      public List<String> texts(String column) {
+        return neurons.texts(column.substring(column.indexOf('.') + 1));
+      }
     };
   }
 

@@ -4,8 +4,11 @@ import io.entrain.config.UnknownColumnException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.DoublePredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -16,7 +19,7 @@ import java.util.regex.Pattern;
  * combined with {@code && || !} or {@code and or not}, and with parentheses. A value in quotation marks is compared as a text, so that
  * {@code '3.1'} and {@code '3.10'} differ. A cell that is not a number differs from every number, and is neither below nor above it. A
  * column of truth values is a condition by itself, as in {@code not correct}; {@code true}, {@code yes} and 1 are the same in all letter
- * cases, and so are {@code false}, {@code no} and 0.
+ * cases, and so are {@code false}, {@code no} and 0. A minus sign negates a number or a column; there is no other arithmetic.
  */
 public final class Condition {
   /**
@@ -32,6 +35,8 @@ public final class Condition {
   /** Whole numbers from this one on may differ although they are the same as {@code double}. */
   private static final double EXACT = 1L << 53;
 
+  private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
+
   /** A text in quotation marks, which stays as it is, or a single equals sign with the bare word after it. */
   private static final Pattern ASSIGNMENT = Pattern.compile("'[^']*'|\\s*(?<![=!<>])=(?!=)\\s*([\\p{L}\\d_.+/-]*)");
 
@@ -43,6 +48,8 @@ public final class Condition {
   private boolean negated;
   /** The columns of the comparison that is being parsed. */
   private final List<String> compared = new ArrayList<>();
+  /** The columns that were found to have no misspelt numbers. */
+  private final Set<String> numeric = new HashSet<>();
 
   /** The columns of a table. */
   public interface Columns {
@@ -52,6 +59,9 @@ public final class Condition {
 
     /** Whether a column that exists consists of truth values; see {@link #isTruthValue}. */
     boolean isBoolean(String column);
+
+    /** The cells of a column that exists. */
+    List<String> texts(String column);
   }
 
   /** One side of a comparison. */
@@ -63,19 +73,18 @@ public final class Condition {
 
     record Column(String name) implements Operand {}
 
+    /** A column with a minus sign before it. */
+    record Negated(String name) implements Operand {}
+
     /** The value in a row, as text. {@code row} returns the cell of a column. */
     default String in(UnaryOperator<String> row) {
       return switch (this) {
         case Numeral(String value) -> value;
         case Text(String value) -> value;
         case Column(String name) -> row.apply(name);
+        case Negated(String name) -> negative(row.apply(name));
       };
     }
-  }
-
-  /** An order of two numbers, such as "less than". */
-  private interface Order {
-    boolean test(double left, double right);
   }
 
   private Condition(String text, Columns columns) {
@@ -140,19 +149,19 @@ public final class Condition {
   }
 
   private Predicate<UnaryOperator<String>> either() throws ValueException {
-    Predicate<UnaryOperator<String>> test = both();
-    while (scanner.take("||") || scanner.takeWord("or")) {
-      test = test.or(both());
-    }
-    return test;
+    List<Predicate<UnaryOperator<String>>> tests = new ArrayList<>();
+    do {
+      tests.add(both());
+    } while (scanner.take("||") || scanner.takeWord("or"));
+    return tests.size() == 1 ? tests.getFirst() : row -> tests.stream().anyMatch(test -> test.test(row));
   }
 
   private Predicate<UnaryOperator<String>> both() throws ValueException {
-    Predicate<UnaryOperator<String>> test = single();
-    while (scanner.take("&&") || scanner.takeWord("and")) {
-      test = test.and(single());
-    }
-    return test;
+    List<Predicate<UnaryOperator<String>>> tests = new ArrayList<>();
+    do {
+      tests.add(single());
+    } while (scanner.take("&&") || scanner.takeWord("and"));
+    return tests.size() == 1 ? tests.getFirst() : row -> tests.stream().allMatch(test -> test.test(row));
   }
 
   private Predicate<UnaryOperator<String>> single() throws ValueException {
@@ -192,17 +201,17 @@ public final class Condition {
     Operand left = operand();
     int position = scanner.position();
     if (scanner.take("==")) {
-      return equality(left, operand());
+      return equality(left, operand(), position);
     } else if (scanner.take("!=")) {
-      return equality(left, operand()).negate();
+      return equality(left, operand(), position).negate();
     } else if (scanner.take("<=")) {
-      return order(left, operand(), position, (a, b) -> a <= b);
+      return order(left, operand(), position, sign -> sign <= 0);
     } else if (scanner.take(">=")) {
-      return order(left, operand(), position, (a, b) -> a >= b);
+      return order(left, operand(), position, sign -> sign >= 0);
     } else if (scanner.take("<")) {
-      return order(left, operand(), position, (a, b) -> a < b);
+      return order(left, operand(), position, sign -> sign < 0);
     } else if (scanner.take(">")) {
-      return order(left, operand(), position, (a, b) -> a > b);
+      return order(left, operand(), position, sign -> sign > 0);
     } else if (left instanceof Operand.Column(String name) && columns.isBoolean(name)) {
       return row -> numberOrTruth(row.apply(name)) == 1;
     }
@@ -223,24 +232,76 @@ public final class Condition {
     });
   }
 
-  private static Predicate<UnaryOperator<String>> equality(Operand left, Operand right) {
+  private Predicate<UnaryOperator<String>> equality(Operand left, Operand right, int position) throws ValueException {
     boolean quoted = left instanceof Operand.Text || right instanceof Operand.Text;
+    if (left instanceof Operand.Negated || right instanceof Operand.Negated) {
+      return order(left, right, position, sign -> sign == 0);
+    }
     return row -> {
       String a = left.in(row);
       String b = right.in(row);
       if (quoted && !Double.isNaN(number(a) + number(b))) {
         return withoutZeroFraction(a).equals(withoutZeroFraction(b));
       }
-      return a.equals(b) || asTyped(numberOrTruth(a)) == asTyped(numberOrTruth(b)) && Math.abs(numberOrTruth(a)) < EXACT;
+      return a.equals(b) || compare(a, b) == 0;
     };
   }
 
-  private Predicate<UnaryOperator<String>> order(Operand left, Operand right, int position, Order holds)
-      throws ValueException {
+  /** {@code holds}: tests the result of {@link #compare}. */
+  private Predicate<UnaryOperator<String>> order(Operand left, Operand right, int position, DoublePredicate holds) throws ValueException {
     if (left instanceof Operand.Text || right instanceof Operand.Text) {
-      throw scanner.error("a text can only be compared with == and !=", position);
+      throw scanner.error("a text can only be compared with == and !=, and without a minus sign", position);
     }
-    return row -> holds.test(asTyped(number(left.in(row))), asTyped(number(right.in(row))));
+    for (String column : compared) {
+      requireNumbers(column, position);
+    }
+    return row -> holds.test(compare(left.in(row), right.in(row)));
+  }
+
+  /** A cell such as {@code 520,5} or {@code 500 um} stands for a number, so its row must not be left out silently. */
+  private void requireNumbers(String column, int position) throws ValueException {
+    if (!numeric.add(column)) {
+      return;
+    }
+    for (String cell : columns.texts(column)) {
+      if (Double.isNaN(number(cell)) && cell.chars().anyMatch(Character::isDigit)) {
+        throw scanner.error(
+            "%s is compared as a number, but has the cell '%.40s'; write numbers with a decimal point and without a unit"
+                .formatted(column, cell.replaceAll("\\p{C}", "?")),
+            position);
+      }
+    }
+  }
+
+  /** Compares two values as numbers. Returns -1, 0 or 1, and NaN if either is not a number. */
+  private static double compare(String left, String right) {
+    double a = asTyped(value(left));
+    double b = asTyped(value(right));
+    if (a != b) {
+      return Math.signum(a - b);
+    }
+    try {
+      return Math.abs(a) < EXACT || Double.isInfinite(a) ? 0 : new BigDecimal(left.strip()).compareTo(new BigDecimal(right.strip()));
+    } catch (NumberFormatException _) {
+      return 0; // a hexadecimal number, which is exact
+    }
+  }
+
+  /** As {@link #numberOrTruth}, and also for infinity as programs write it. */
+  private static double value(String cell) {
+    if (INFINITY.matcher(cell).matches()) {
+      return cell.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+    }
+    return numberOrTruth(cell);
+  }
+
+  /** The negative of a cell, with all of its digits. */
+  private static String negative(String cell) {
+    if (Double.isNaN(number(cell))) {
+      return String.valueOf(-value(cell));
+    }
+    String text = cell.strip();
+    return text.startsWith("-") ? text.substring(1) : "-" + text.substring(text.startsWith("+") ? 1 : 0);
   }
 
   private Operand operand() throws ValueException {
@@ -268,7 +329,7 @@ public final class Condition {
     }
     if (!columns.has(name)) {
       if (name.equals("true") || name.equals("false")) {
-        return new Operand.Numeral(name.equals("true") ? "1" : "0");
+        return new Operand.Numeral(name.equals("false") ? "0" : negative ? "-1" : "1");
       }
       String known = columns.columns().isEmpty() ? "there are none" : "columns are " + String.join(", ", columns.columns());
       ValueException unknown = scanner.error("'" + name + "' is not a column (" + known + "); texts need quotation marks", position);
@@ -276,6 +337,6 @@ public final class Condition {
       throw unknown;
     }
     compared.add(name);
-    return new Operand.Column(name);
+    return negative ? new Operand.Negated(name) : new Operand.Column(name);
   }
 }
