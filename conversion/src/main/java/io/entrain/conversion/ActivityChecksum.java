@@ -37,6 +37,15 @@ final class ActivityChecksum {
     return HexFormat.of().toHexDigits(checksum.state);
   }
 
+  /** The checksum of some numbers in single precision. */
+  static long of(double[] values) {
+    ActivityChecksum checksum = new ActivityChecksum();
+    for (double value : values) {
+      checksum.add(Float.floatToIntBits((float) value));
+    }
+    return checksum.state;
+  }
+
   /** Each step is invertible, so a change of one value always changes the result. */
   private void add(long value) {
     state = Long.rotateLeft((state + value + 1) * MULTIPLIER, 31);

@@ -2,6 +2,7 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
@@ -30,6 +31,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the targets of all tasks from a recording. */
 final class Converter {
@@ -53,6 +55,8 @@ final class Converter {
   /** Number of trials, [fold][task]. */
   private final int[][] trialsOfFold;
 
+  /** For each trial that is used, the time around its event that has no window of another fold. */
+  private final Window[] ownTimes;
   /** Whether the recording is one of several sessions. */
   private final boolean pooled;
 
@@ -68,6 +72,8 @@ final class Converter {
     this.before = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, false);
     this.after = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, true);
     this.trialsOfFold = IntStream.range(0, plan.folds()).mapToObj(plan::trialsOfFold).toArray(int[][]::new);
+    this.ownTimes = plan.windows().untilOtherFolds(plan.choice().kept(), plan.fold());
+    RepeatedTrials.requireOtherActivity(recording, plan, settings.binWidthS());
   }
 
   /**
@@ -108,7 +114,7 @@ final class Converter {
     int units = recording.units().rows();
     UnitRates[] rates = new UnitRates[units];
     for (int unit = 0; unit < units; unit++) {
-      rates[unit] = new UnitRates(unit, unit == 0 ? new int[0][][] : rates[unit - 1].trials);
+      rates[unit] = new UnitRates(unit, unit == 0 ? null : rates[unit - 1]);
       progress.advanced("converting", unit + 1, units);
     }
     AttributeTable table = recording.units();
@@ -138,14 +144,14 @@ final class Converter {
     List<Fold> folds = new ArrayList<>();
     for (int fold = 0; plan.folds() > 1 && fold < plan.folds(); fold++) {
       int part = fold;
-      folds.add(new Fold(tables(rates, kept, each -> each != part), tables(rates, kept, each -> each == part)));
+      folds.add(new Fold(tables(kept, unit -> rates[unit].apart, each -> each != part), tables(kept, unit -> rates[unit].apart, each -> each == part)));
     }
     int[] used = usedTrials();
     Optional<SpikeWindows> windows =
         recording instanceof SpikeRecording spikes ? Optional.of(windows(spikes, kept, used)) : Optional.empty();
     ConvertedRecording result =
         new ConvertedRecording(
-            table.select(kept), trials(), plan.tasks(), timing, tables(rates, kept, _ -> true), folds, activity(rates, kept, used, windows),
+            table.select(kept), trials(), plan.tasks(), timing, tables(kept, unit -> rates[unit].all, _ -> true), folds, activity(rates, kept, used, windows),
             stimulations(table.select(kept)), provenance);
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
     List<Note> notes = new ArrayList<>(Note.findings(plan.notes()));
@@ -346,17 +352,12 @@ final class Converter {
     return table;
   }
 
-  /** Chooses parts of the trials. */
-  private interface Folds {
-    boolean contain(int fold);
-  }
-
-  private List<float[]> tables(UnitRates[] rates, int[] kept, Folds folds) {
+  private List<float[]> tables(int[] kept, IntFunction<FoldSums> ofUnit, IntPredicate folds) {
     List<float[]> tables = new ArrayList<>();
     for (int task = 0; task < plan.tasks().size(); task++) {
       float[] table = new float[Math.multiplyExact(plan.rows(), kept.length)];
       for (int column = 0; column < kept.length; column++) {
-        double[] smooth = rates[kept[column]].rates(task, folds);
+        double[] smooth = smoothedHz(ofUnit.apply(kept[column]), task, folds);
         for (int row = 0; row < smooth.length; row++) {
           table[row * kept.length + column] = (float) smooth[row];
         }
@@ -366,20 +367,39 @@ final class Converter {
     return tables;
   }
 
-  /** The spikes of one unit, summed over the trials of each task and fold. */
+  /** The mean rate in some folds, smoothed, Hz; NaN if they have no trials of the task. */
+  private double[] smoothedHz(FoldSums sums, int task, IntPredicate folds) {
+    double[] mean = sums.meanHz(task, folds, timing.binWidthS());
+    Arrays.fill(mean, 0, reach - before, Double.NaN);
+    Arrays.fill(mean, reach + plan.rows() + after, mean.length, Double.NaN);
+    return settings.smoothing().smooth(mean, timing.binWidthS());
+  }
+
+  /** Of the bins that smoothing reads around the window of a trial, sets those to NaN that reach into a window of another fold. */
+  private void hideOtherFolds(int trial, double[] counts) {
+    for (int bin = 1; bin <= reach; bin++) {
+      if (timing.startS() - bin * timing.binWidthS() < ownTimes[trial].fromS()) {
+        counts[reach - bin] = Double.NaN;
+      }
+      if (timing.startS() + (plan.rows() + bin) * timing.binWidthS() > ownTimes[trial].toS()) {
+        counts[reach + plan.rows() + bin - 1] = Double.NaN;
+      }
+    }
+  }
+
+  /** The spikes of one unit, with more bins at both ends of the window, for smoothing. */
   private final class UnitRates {
-    /** Spikes in each bin, [task][fold][bin]; with more bins at both ends, for smoothing. */
-    private final float[][][] spikes;
-    /** Number of trials that have data in each bin; nearly always the same array for all units. */
-    private final int[][][] trials;
+    private final FoldSums all;
+    /** The same without the bins that belong to another fold. */
+    private final FoldSums apart;
     private final double meanHz;
     /** Share of the windows of all trials for which there is data. */
     private final double observed;
 
-    private UnitRates(int unit, int[][][] trialsOfLast) {
+    private UnitRates(int unit, @Nullable UnitRates last) {
       int bins = plan.rows() + 2 * reach;
-      spikes = new float[plan.tasks().size()][plan.folds()][bins];
-      int[][][] measured = new int[plan.tasks().size()][plan.folds()][bins];
+      FoldSums withOthers = FoldSums.empty(plan.tasks().size(), plan.folds(), bins);
+      FoldSums withoutOthers = FoldSums.empty(plan.tasks().size(), plan.folds(), bins);
       double total = 0;
       int binsWithData = 0;
       int used = 0;
@@ -388,7 +408,9 @@ final class Converter {
         int task = plan.task()[trial];
         if (task >= 0) {
           observation.count(trial, unit, plan.zeroS()[trial] + timing.startS() - reach * timing.binWidthS(), counts);
-          add(counts, spikes[task][plan.fold()[trial]], measured[task][plan.fold()[trial]]);
+          withOthers.add(task, plan.fold()[trial], counts);
+          hideOtherFolds(trial, counts);
+          withoutOthers.add(task, plan.fold()[trial], counts);
           for (int bin = reach; bin < reach + plan.rows(); bin++) {
             total += Double.isNaN(counts[bin]) ? 0 : counts[bin];
             binsWithData += Double.isNaN(counts[bin]) ? 0 : 1;
@@ -396,7 +418,8 @@ final class Converter {
           used++;
         }
       }
-      trials = Arrays.deepEquals(measured, trialsOfLast) ? trialsOfLast : measured;
+      all = last == null ? withOthers : withOthers.sharing(last.all);
+      apart = withoutOthers.sharing(all).sharing(last == null ? all : last.apart);
       meanHz = total / (binsWithData * timing.binWidthS());
       observed = (double) binsWithData / ((long) used * plan.rows());
     }
@@ -407,34 +430,8 @@ final class Converter {
 
     /** Whether a row has data in each fold of each task, unless the fold has no trials of that task. */
     private boolean hasData(int row) {
-      return IntStream.range(0, trials.length).allMatch(
-          task -> IntStream.range(0, plan.folds()).allMatch(fold -> trialsOfFold[fold][task] == 0 || trials[task][fold][reach + row] > 0));
-    }
-
-    private static void add(double[] counts, float[] sums, int[] trials) {
-      for (int bin = 0; bin < counts.length; bin++) {
-        if (!Double.isNaN(counts[bin])) {
-          sums[bin] += (float) counts[bin];
-          trials[bin]++;
-        }
-      }
-    }
-
-    /** The mean rate in a part of the trials, smoothed, Hz; NaN if it has no trials of the task. */
-    private double[] rates(int task, Folds folds) {
-      double[] mean = new double[plan.rows() + 2 * reach];
-      for (int bin = 0; bin < mean.length; bin++) {
-        double sum = 0;
-        int count = 0;
-        for (int fold = 0; fold < plan.folds(); fold++) {
-          if (folds.contain(fold)) {
-            sum += spikes[task][fold][bin];
-            count += trials[task][fold][bin];
-          }
-        }
-        mean[bin] = bin < reach - before || bin >= reach + plan.rows() + after ? Double.NaN : sum / (count * timing.binWidthS());
-      }
-      return settings.smoothing().smooth(mean, timing.binWidthS());
+      return IntStream.range(0, plan.tasks().size()).allMatch(
+          task -> IntStream.range(0, plan.folds()).allMatch(fold -> trialsOfFold[fold][task] == 0 || all.trials()[task][fold][reach + row] > 0));
     }
   }
 

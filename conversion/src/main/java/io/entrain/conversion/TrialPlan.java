@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * The trials that are used, each with its time, task and fold.
  *
  * @param zeroS time of the event that each trial is aligned to, s
+ * @param windows where the windows lie in the session
  * @param task task of each trial, counted from 0; -1 if it is not used
  * @param fold part of the trials of a task for cross-validation, counted from 0
  * @param folds number of folds; 1: none
@@ -36,6 +37,7 @@ record TrialPlan(
     Window window,
     int rows,
     double[] zeroS,
+    TrialWindows windows,
     int[] task,
     int[] fold,
     int folds,
@@ -206,31 +208,79 @@ record TrialPlan(
     }
     column.ifPresentOrElse(given -> dropInOneFold(groups, settings, choice, given), () -> dropRare(groups, settings, choice));
     dropWithoutUndisturbed(groups, settings, choice);
-    int[] task = new int[table.rows()];
-    int[] fold = new int[table.rows()];
-    Arrays.fill(task, -1);
-    List<String> tasks = new ArrayList<>();
     List<String> foldValues = column.map(given -> given.folds(choice.kept())).orElse(List.of());
     int folds = column.isPresent() ? foldValues.size() : settings.folds().count();
     boolean contiguous = settings.folds().contiguous();
     boolean byTime = contiguous && (recording instanceof SpikeRecording || recording.hasOneClock());
-    groups.forEach((group, rowsOfTask) -> {
+    int[] usual = new int[table.rows()];
+    for (List<Integer> rowsOfTask : groups.values()) {
       List<Integer> trials = byTime ? rowsOfTask.stream().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).toList() : rowsOfTask;
       for (int i = 0; i < trials.size(); i++) {
         int trial = trials.get(i);
-        task[trial] = tasks.size();
-        fold[trial] = column.map(given -> foldValues.indexOf(given.value(trial)))
+        usual[trial] = column.map(given -> foldValues.indexOf(given.value(trial)))
             .orElse(contiguous ? (int) ((long) i * folds / trials.size()) : i % folds);
       }
-      tasks.add(group.name(settings));
-    });
+    }
+    RepeatedTrials.requireOtherTimes(recording, zeroS, choice.kept(), settings.alignment());
+    TrialWindows windows = TrialWindows.of(recording, zeroS, window, choice.kept());
+    int[] fold = windows.atBorders(choice.kept(), usual).length == 0 ? usual : separate(groups, settings, choice, windows, usual, folds);
+    List<String> tasks = groups.keySet().stream().map(group -> group.name(settings)).toList();
     List<TaskKey> ordered = List.copyOf(groups.keySet());
     List<StimulatedTask> stimulated = groups.entrySet().stream().filter(entry -> entry.getKey().stimulation() >= 0).map(entry -> {
       TaskKey group = entry.getKey();
       int undisturbed = ordered.indexOf(group.undisturbed());
       return stimulations.task(group.stimulation(), ordered.indexOf(group), undisturbed, entry.getValue(), window);
     }).toList();
-    return new TrialPlan(choice, window, rows, zeroS, task, fold, folds, tasks, ordered, stimulated, notes);
+    return new TrialPlan(choice, window, rows, zeroS, windows, taskOfTrials(groups, choice), fold, folds, tasks, ordered, stimulated, notes);
+  }
+
+  private static int[] taskOfTrials(Map<TaskKey, List<Integer>> groups, Choice choice) {
+    int[] task = new int[choice.count()];
+    Arrays.fill(task, -1);
+    int number = 0;
+    for (List<Integer> trials : groups.values()) {
+      for (int trial : trials) {
+        task[trial] = number;
+      }
+      number++;
+    }
+    return task;
+  }
+
+  /**
+   * Returns folds that share no activity, in place of usual ones that do, and drops the trials at their borders. The user's own folds stay.
+   *
+   * @throws ConfigException if this costs most of the trials, or a whole fold
+   */
+  private static int[] separate(
+      Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice, TrialWindows windows, int[] usual, int folds) {
+    int[] trials = choice.kept();
+    FoldRule rule = settings.folds();
+    int[] fold =
+        rule.column() != null ? usual : new FoldBlocks(windows, trials, taskOfTrials(groups, choice), folds).assign(rule.contiguous());
+    for (int trial : windows.atBorders(trials, fold)) {
+      choice.drop(trial, "the window shares activity with that of a trial in another fold");
+    }
+    groups.entrySet().removeIf(group -> {
+      group.getValue().removeIf(trial -> !choice.isKept(trial));
+      boolean inOneFold = group.getValue().stream().mapToInt(trial -> fold[trial]).distinct().count() < 2;
+      if (inOneFold) {
+        String reason = group.getKey().name(settings) + " is left in only one fold, because windows overlap";
+        group.getValue().forEach(trial -> choice.drop(trial, reason));
+      }
+      return inOneFold;
+    });
+    if (!groups.isEmpty()) {
+      dropWithoutUndisturbed(groups, settings, choice);
+    }
+    int[] kept = choice.kept();
+    if (2 * kept.length < trials.length || Arrays.stream(kept).map(trial -> fold[trial]).distinct().count() < folds) {
+      throw new ConfigException(
+          "the windows of the trials overlap so much that they cannot be divided into " + folds + " folds without common spikes; choose a "
+              + "shorter --window, or "
+              + (rule.column() != null ? "--folds in place of --fold-column " + rule.column() : "fewer --folds; --folds 1 holds out nothing"));
+    }
+    return fold;
   }
 
   /**

@@ -22,12 +22,10 @@ import java.util.stream.IntStream;
  */
 record WindowChecks(Recording recording, String event, double[] zeroS, Window window) {
   /** If the windows follow each other by less than this part of their length, the trials are nearly the same. */
-  private static final double LEAST_DISTANCE = 0.05;
+  static final double LEAST_DISTANCE = 0.05;
 
   /** A delay of 40 s is this number of days. No event of an experiment comes so early in every trial. */
   private static final double MAX_DAYS_S = 5e-4;
-  /** How much windows may overlap because of rounding, s. */
-  private static final double ROUNDING_S = 1e-6;
 
   /**
    * Refuses events that cannot be on the clock of the spikes.
@@ -49,7 +47,7 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     int far = event.equals(Trials.START) ? 0 : trials.farFromTrials(all);
     double[] starts = trials.event(Trials.START);
     double[] delaysS = IntStream.range(0, all.length).mapToDouble(trial -> all[trial] - starts[trial]).filter(Double::isFinite).toArray();
-    if (delaysS.length > 1 && Arrays.stream(delaysS).allMatch(delay -> delay > ROUNDING_S && delay < MAX_DAYS_S)) {
+    if (delaysS.length > 1 && Arrays.stream(delaysS).allMatch(delay -> delay > TrialWindows.ROUNDING_S && delay < MAX_DAYS_S)) {
       throw new ConfigException(
           "--align " + event + ": is only microseconds after the " + Trials.START + " of every trial. Spreadsheets keep times in days:"
               + " give the cells a time format, or multiply them by 86400");
@@ -95,7 +93,7 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     Arrays.sort(ordered);
     int overlapping = 0;
     for (int trial = 1; trial < ordered.length; trial++) {
-      overlapping += ordered[trial] + window.fromS() < ordered[trial - 1] + window.toS() - ROUNDING_S ? 1 : 0;
+      overlapping += ordered[trial] + window.fromS() < ordered[trial - 1] + window.toS() - TrialWindows.ROUNDING_S ? 1 : 0;
     }
     double end = recording instanceof SpikeRecording && recording.hasOneClock() ? recording.lastS() : Double.POSITIVE_INFINITY;
     long late = Arrays.stream(zeroS).filter(time -> time + window.toS() > end + 1).count();
@@ -103,8 +101,7 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     if (overlapping > 0) {
       notes.add(
           "overlapping-windows: the windows of " + overlapping
-              + " trials begin before the previous one ends; the spikes in both count twice. This makes held-out trials look a "
-              + "little better; a shorter --window avoids it");
+              + " trials begin before the previous one ends, so the spikes in both count twice, but never in two folds");
     }
     if (late > 0 && recording.trials().count() > 1) {
       notes.add("late-windows: the windows of " + late + " trials end more than 1 s after the last spike; was the recording stopped?");

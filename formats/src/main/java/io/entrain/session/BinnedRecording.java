@@ -163,6 +163,18 @@ public record BinnedRecording(
     }
   }
 
+  /** The beginning of the bin that contains a time, s. There must be one clock for all trials. */
+  public double binStartS(double timeS) {
+    double firstS = zeroS[0] + segments.startS()[segments.at(timeS - zeroS[0] + ROUNDING * binWidthS)];
+    return firstS + Math.floor(snapped((timeS - firstS) / binWidthS)) * binWidthS;
+  }
+
+  /** The end of the bin that contains the moment before a time, s. There must be one clock for all trials. */
+  public double binEndS(double timeS) {
+    double firstS = zeroS[0] + segments.startS()[segments.at(timeS - zeroS[0] - ROUNDING * binWidthS)];
+    return firstS + Math.ceil(snapped((timeS - firstS) / binWidthS)) * binWidthS;
+  }
+
   private static double snapped(double number) {
     return Math.abs(number - Math.rint(number)) < ROUNDING ? Math.rint(number) : number;
   }

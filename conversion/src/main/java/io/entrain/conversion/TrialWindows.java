@@ -1,0 +1,102 @@
+package io.entrain.conversion;
+
+import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
+import io.entrain.session.Trials;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
+import java.util.stream.IntStream;
+
+/**
+ * Where the windows of the trials lie in the session, which decides whether two trials share activity. All times are NaN if they are not
+ * known, and no windows overlap then.
+ *
+ * @param zeroS the time of the event of each trial, s
+ * @param fromS the beginning of the activity that its window reads, s
+ * @param toS the end of this activity, s
+ */
+record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
+  /** How much windows may overlap because of rounding, s. */
+  static final double ROUNDING_S = 1e-6;
+  /** Beginnings that count from an event of their own trial do not differ by this many windows. */
+  private static final double MIN_SESSION_WINDOWS = 3;
+
+  static TrialWindows around(double[] zeroS, Window window) {
+    return new TrialWindows(
+        zeroS, Arrays.stream(zeroS).map(time -> time + window.fromS()).toArray(),
+        Arrays.stream(zeroS).map(time -> time + window.toS()).toArray());
+  }
+
+  /** {@code zeroS}: the events on the clock of the recording. {@code used}: the trials that count. */
+  static TrialWindows of(Recording recording, double[] zeroS, Window window, int[] used) {
+    if (recording.hasOneClock()) {
+      TrialWindows exact = around(zeroS, window);
+      // A bin of the source that lies across a border gives some of its spikes to both sides.
+      return recording instanceof BinnedRecording binned
+          ? new TrialWindows(
+              zeroS, Arrays.stream(exact.fromS).map(binned::binStartS).toArray(), Arrays.stream(exact.toS).map(binned::binEndS).toArray())
+          : exact;
+    }
+    // Trials that were cut out beforehand can overlap as well, which only the times in their table show.
+    Trials trials = recording.trials();
+    double[] startsS = new Trials(trials.table(), trials.secondsPerUnit()).event(Trials.START);
+    double[] usedS = Arrays.stream(used).mapToDouble(trial -> startsS[trial]).toArray();
+    if (Arrays.stream(usedS).distinct().count() == used.length && spanASession(usedS, window, MIN_SESSION_WINDOWS)) {
+      double[] ownS = trials.event(Trials.START);
+      return around(IntStream.range(0, zeroS.length).mapToDouble(trial -> zeroS[trial] - ownS[trial] + startsS[trial]).toArray(), window);
+    }
+    return around(recording instanceof SpikeRecording ? zeroS : Arrays.stream(zeroS).map(_ -> Double.NaN).toArray(), window);
+  }
+
+  /** Whether times of trials are far enough apart to be on the clock of a session, and cover at least this many windows. */
+  static boolean spanASession(double[] timesS, Window window, double windows) {
+    DoubleSummaryStatistics range = Arrays.stream(timesS).summaryStatistics();
+    double least = Math.max(windows, WindowChecks.LEAST_DISTANCE * (timesS.length - 1));
+    return range.getMax() - range.getMin() >= least * (window.toS() - window.fromS());
+  }
+
+  /** Sorts trials by time. */
+  int[] inOrder(int[] trials) {
+    return Arrays.stream(trials).boxed().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).mapToInt(Integer::intValue).toArray();
+  }
+
+  boolean overlap(int earlier, int later) {
+    return fromS[later] < toS[earlier] - ROUNDING_S;
+  }
+
+  /** The trials that must be left out so that no two folds share activity: the later one of each such pair. */
+  int[] atBorders(int[] trials, int[] fold) {
+    IntStream.Builder dropped = IntStream.builder();
+    int last = -1;
+    for (int trial : inOrder(trials)) {
+      if (last >= 0 && fold[last] != fold[trial] && overlap(last, trial)) {
+        dropped.add(trial);
+      } else {
+        last = trial;
+      }
+    }
+    return dropped.build().toArray();
+  }
+
+  /** For each of these trials, the time around its event up to the nearest windows of other folds; unlimited where there are none. */
+  Window[] untilOtherFolds(int[] trials, int[] fold) {
+    int[] order = inOrder(trials);
+    Window[] free = new Window[zeroS.length];
+    for (int first = 0, end = 0; first < order.length; first = end) {
+      while (end < order.length && fold[order[end]] == fold[order[first]]) {
+        end++;
+      }
+      double beforeS = first == 0 ? Double.NEGATIVE_INFINITY : toS[order[first - 1]];
+      double afterS = end == order.length ? Double.POSITIVE_INFINITY : fromS[order[end]];
+      for (int trial : Arrays.copyOfRange(order, first, end)) {
+        free[trial] = Double.isNaN(zeroS[trial])
+            ? new Window(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY)
+            : new Window(beforeS - zeroS[trial] - ROUNDING_S, afterS - zeroS[trial] + ROUNDING_S);
+      }
+    }
+    return free;
+  }
+}
