@@ -48,7 +48,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
     ToDoubleFunction<SpikeTrains> scoring = trials -> {
       RescaledPsths psths = new RescaledPsths(trials, ratesPerMs, CompareJob.DEFAULT_BIN_MS);
       return inTrials.isPresent()
-          ? psths.score(recording.trials(), fold)
+          ? psths.score(recording.trials(fold), fold)
           : psths.scoreOfRates(directory.files().readRates(), config.time().learnEveryMs());
     };
     double intact = inTrials.isPresent() ? inTrials.get().explained().value() : scoring.applyAsDouble(tested);
@@ -76,7 +76,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
   private List<ShiftScore> shifts(TestedNetwork network, SpikeTrains tested, int fold, int trials) {
     return RecordedTrials.in(directory.path().resolve(ExperimentFiles.RATES))
         .filter(_ -> FitMethod.of(network.experiment().config()).generatesActivity())
-        .map(learned -> new ShiftedTrials(network, learned, recording.trials(), fold, CompareJob.DEFAULT_BIN_MS, trials, reporter))
+        .map(learned -> new ShiftedTrials(network, learned, recording.trials(fold), fold, CompareJob.DEFAULT_BIN_MS, trials, reporter))
         .map(shifted -> shifted.scores(tested)).orElse(List.of());
   }
 }

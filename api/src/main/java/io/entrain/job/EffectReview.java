@@ -98,7 +98,7 @@ final class EffectReview {
         .map(file -> {
           AttributeTable units = file.session().neurons();
           CellTypes types = CellTypes.of(units, Objects.requireNonNullElse(network.provenance().fit(), FitSpec.DEFAULT).excitatory());
-          return file.trials().stream().map(session -> new PerturbationTrials(session, stimulations, units, types)).toList();
+          return file.trials(heldOutFold()).stream().map(session -> new PerturbationTrials(session, stimulations, units, types)).toList();
         }).orElse(List.of());
   }
 
@@ -125,11 +125,15 @@ final class EffectReview {
     return reporter.during("checking the effects against the recording", () -> checks(session.orElseThrow()).judge(results, doubt));
   }
 
+  private int heldOutFold() {
+    return Objects.requireNonNullElse(network.provenance().heldOutFold(), 0);
+  }
+
   private EffectChecks checks(Session session) {
     if (checks == null) {
       List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "")).toList();
       checks = new EffectChecks(
-          recording.orElseThrow().trials().getFirst().read(), session.stimulations(),
+          recording.orElseThrow().trials(heldOutFold()).getFirst().read(), session.stimulations(),
           FitMethod.of(network.config()).couplingTauMs(network.config(), neurons.rows()).orElse(DEFAULT_TAU_MS), areas,
           new Lazy<>(this::weakenedLoops));
     }

@@ -87,8 +87,8 @@ final class RecordingValidator {
       if (file.sessionIfConverted().isEmpty()) {
         return List.of(SessionTrials.of(SpikeTrains.read(recording)));
       }
-      SessionTrials first = file.trials().getFirst();
-      return first.part().group().isEmpty() ? List.of(SessionTrials.of(first.read())) : file.trials();
+      SessionTrials first = file.trials(0).getFirst();
+      return first.part().group().isEmpty() ? List.of(SessionTrials.of(first.read())) : file.trials(0);
     } catch (DataFileException e) {
       if (Files.isReadable(recording) && !isComparable(recording)) {
         throw new ConfigException(

@@ -20,7 +20,7 @@ class RecordingFileTest {
   void shouldReadEachPartOnce() throws IOException {
     RecordingFile recording = new RecordingFile(CoupledRecording.write(folder));
     Supplier<List<Object>> parts =
-        () -> List.of(recording.session(), recording.hasTrials(), recording.trials().getFirst().read(), recording.sha256());
+        () -> List.of(recording.session(), recording.hasTrials(), recording.trials(0).getFirst().read(), recording.sha256());
     List<Object> first = parts.get();
     Files.delete(recording.path());
     assertThat(parts.get()).isEqualTo(first);

@@ -27,6 +27,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
@@ -125,6 +127,7 @@ final class Converter {
           TrialRates.OBSERVED, Arrays.stream(rates)
               .mapToDouble(unit -> Math.min(Math.rint(unit.observed * 1000), unit.observed < 1 ? 999 : 1000) / 1000).toArray());
     }
+    table = TraceScales.addTo(table, recording, plan);
     Choice choice = new Choice(units);
     for (int unit = 0; unit < units; unit++) {
       if (!(rates[unit].meanHz > 0)) {
@@ -141,17 +144,14 @@ final class Converter {
       throw NothingLeft.refusal("no unit is left: " + choice.dropped().keySet() + observedWindow(rates) + foldAdvice(rates));
     }
     requireNamedUnits(table, kept);
-    List<Fold> folds = new ArrayList<>();
-    for (int fold = 0; plan.folds() > 1 && fold < plan.folds(); fold++) {
-      int part = fold;
-      folds.add(new Fold(tables(kept, unit -> rates[unit].apart, each -> each != part), tables(kept, unit -> rates[unit].apart, each -> each == part)));
-    }
+    List<Fold> folds = plan.folds() > 1 ? folds(rates, kept, table) : List.of();
+    List<float[]> ofAll = tables(kept, (unit, task) -> smoothedHz(rates[unit].all, task, _ -> true, 1));
     int[] used = usedTrials();
     Optional<SpikeWindows> windows =
         recording instanceof SpikeRecording spikes ? Optional.of(windows(spikes, kept, used)) : Optional.empty();
     ConvertedRecording result =
         new ConvertedRecording(
-            table.select(kept), trials(), plan.tasks(), timing, tables(kept, unit -> rates[unit].all, _ -> true), folds, activity(rates, kept, used, windows),
+            table.select(kept), trials(), plan.tasks(), timing, ofAll, folds, activity(rates, kept, used, windows),
             stimulations(table.select(kept)), provenance);
     int[] trials = IntStream.range(0, plan.tasks().size()).map(plan::trials).toArray();
     List<Note> notes = new ArrayList<>(Note.findings(plan.notes()));
@@ -167,6 +167,15 @@ final class Converter {
     }
     return new Conversion(
         result, table, choice, plan.choice(), trials, notes, ActivityChecksum.of(recording, observation, plan, kept, timing));
+  }
+
+  private List<Fold> folds(UnitRates[] rates, int[] kept, AttributeTable units) {
+    return IntStream.range(0, plan.folds()).mapToObj(fold -> {
+      double[] scales = TraceScales.of(units, fold + 1);
+      Function<IntPredicate, List<float[]>> ofFolds =
+          chosen -> tables(kept, (unit, task) -> smoothedHz(rates[unit].apart, task, chosen, scales[unit]));
+      return new Fold(ofFolds.apply(each -> each != fold), ofFolds.apply(each -> each == fold));
+    }).toList();
   }
 
   /** Spikes without a unit may be unsorted ones, or belong to the unit in the merged cell above them. */
@@ -352,12 +361,13 @@ final class Converter {
     return table;
   }
 
-  private List<float[]> tables(int[] kept, IntFunction<FoldSums> ofUnit, IntPredicate folds) {
+  /** {@code ratesHz}: those of a unit in a task. */
+  private List<float[]> tables(int[] kept, BiFunction<Integer, Integer, double[]> ratesHz) {
     List<float[]> tables = new ArrayList<>();
     for (int task = 0; task < plan.tasks().size(); task++) {
       float[] table = new float[Math.multiplyExact(plan.rows(), kept.length)];
       for (int column = 0; column < kept.length; column++) {
-        double[] smooth = smoothedHz(ofUnit.apply(kept[column]), task, folds);
+        double[] smooth = ratesHz.apply(kept[column], task);
         for (int row = 0; row < smooth.length; row++) {
           table[row * kept.length + column] = (float) smooth[row];
         }
@@ -368,8 +378,8 @@ final class Converter {
   }
 
   /** The mean rate in some folds, smoothed, Hz; NaN if they have no trials of the task. */
-  private double[] smoothedHz(FoldSums sums, int task, IntPredicate folds) {
-    double[] mean = sums.meanHz(task, folds, timing.binWidthS());
+  private double[] smoothedHz(FoldSums sums, int task, IntPredicate folds, double scale) {
+    double[] mean = Arrays.stream(sums.meanHz(task, folds, timing.binWidthS())).map(hz -> hz * scale).toArray();
     Arrays.fill(mean, 0, reach - before, Double.NaN);
     Arrays.fill(mean, reach + plan.rows() + after, mean.length, Double.NaN);
     return settings.smoothing().smooth(mean, timing.binWidthS());

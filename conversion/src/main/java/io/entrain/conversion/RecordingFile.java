@@ -1,5 +1,6 @@
 package io.entrain.conversion;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
@@ -10,7 +11,9 @@ import io.entrain.recording.ConvertedRecording.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The recording of a job. Each of its parts is read when it is first needed, and then shared by all steps of the job. Thread-safe. */
 public final class RecordingFile {
@@ -19,6 +22,7 @@ public final class RecordingFile {
   private final Lazy<Optional<Session>> session;
   private final Lazy<Boolean> hasTrials;
   private final Lazy<List<SessionTrials>> trials;
+  private final Map<Integer, List<SessionTrials>> scaledTrials = new ConcurrentHashMap<>();
   private final Lazy<String> sha256;
 
   /** The file need not exist, and need not be a converted recording. */
@@ -64,9 +68,15 @@ public final class RecordingFile {
     return hasTrials.get();
   }
 
-  /** The single trials of each session. */
-  public List<SessionTrials> trials() {
-    return trials.get();
+  /**
+   * All single trials of each session. Imaged traces have the scale that the time outside of a fold gives them.
+   *
+   * @param heldOutFold from 1; 0: none
+   */
+  public List<SessionTrials> trials(int heldOutFold) {
+    List<SessionTrials> stored = trials.get();
+    AttributeTable units = session().neurons();
+    return scaledTrials.computeIfAbsent(heldOutFold, fold -> TraceScales.apply(stored, units, fold));
   }
 
   /** The first 64 bits of the SHA-256 of the file, in hexadecimal digits. */

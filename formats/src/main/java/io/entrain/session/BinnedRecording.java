@@ -163,6 +163,29 @@ public record BinnedRecording(
     }
   }
 
+  /** Chooses bins by their part, and by their beginning on the clock of the trials, s. */
+  @FunctionalInterface
+  public interface BinFilter {
+    boolean accepts(int part, double fromS);
+  }
+
+  /** The mean rate of each unit in some of the bins, Hz; NaN if it has no data there. */
+  public double[] meanHz(BinFilter filter) {
+    double[] sums = new double[units.rows()];
+    int[] known = new int[sums.length];
+    for (int row = 0; row < zeroS.length * bins; row++) {
+      if (filter.accepts(row / bins, zeroS[row / bins] + segments.timeS(row % bins, binWidthS))) {
+        for (int unit = 0; unit < sums.length; unit++) {
+          float count = counts[row * sums.length + unit];
+          sums[unit] += Float.isNaN(count) ? 0 : count;
+          known[unit] += Float.isNaN(count) ? 0 : 1;
+        }
+      }
+    }
+    Arrays.setAll(sums, unit -> sums[unit] / (known[unit] * binWidthS));
+    return sums;
+  }
+
   /** The beginning of the bin that contains a time, s. There must be one clock for all trials. */
   public double binStartS(double timeS) {
     double firstS = zeroS[0] + segments.startS()[segments.at(timeS - zeroS[0] + ROUNDING * binWidthS)];

@@ -54,7 +54,7 @@ public record ComparisonTasks(
       }
       SpikeTrains all = SpikeTrains.read(spikes);
       SpikeTrains model = NeuronAttributes.matched(directory).map(units -> all.ofNeurons(units.neurons())).orElse(all);
-      return new ComparedSessions(model, opened.trials(), ProgressListener.NONE);
+      return new ComparedSessions(model, opened.trials(request.fold()), ProgressListener.NONE);
     }));
   }
 

@@ -80,7 +80,8 @@ public final class TrainingSet {
   /** The training trials of each session; empty if the recording has mean rates only. */
   public List<TrainingTrials> sessions() {
     return recording.hasTrials()
-        ? recording.trials().stream().map(session -> new TrainingTrials(session, heldOutFold, description.stimulations())).toList()
+        ? recording.trials(heldOutFold).stream().map(session -> new TrainingTrials(session, heldOutFold, description.stimulations()))
+            .toList()
         : List.of();
   }
 

@@ -39,7 +39,7 @@ public record AlignmentCheck(Optional<String> betterEvent, List<String> varying)
     if (!recording.hasTrials()) {
       return NONE;
     }
-    List<AlignmentCheck> parts = SessionPart.map(recording.trials(), session -> of(recording, session, events));
+    List<AlignmentCheck> parts = SessionPart.map(recording.trials(0), session -> of(recording, session, events));
     return new AlignmentCheck(
         ofMajority(parts, part -> part.betterEvent.isPresent()).flatMap(AlignmentCheck::betterEvent),
         ofMajority(parts, part -> !part.varying.isEmpty()).map(AlignmentCheck::varying).orElse(List.of()));

@@ -1,0 +1,81 @@
+package io.entrain.conversion;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.CalciumImaging;
+import io.entrain.comparison.SessionTrials;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.parallel.Lazy;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.Recording;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * A deconvolved trace is stored with the assumed mean rate over all of its time. Whoever holds out a fold multiplies it by a factor with
+ * which the time outside of that fold has this mean, so that the held-out activity cancels. The factors are columns of the units.
+ */
+final class TraceScales {
+  private static final String COLUMN = "scale_without_fold";
+
+  private TraceScales() {}
+
+  /** Adds the factors of all folds to the table of the units, if the recording was imaged. */
+  static AttributeTable addTo(AttributeTable units, Recording recording, TrialPlan plan) {
+    if (!(recording instanceof BinnedRecording traces) || !units.has(CalciumImaging.ASSUMED_RATE) || plan.folds() < 2) {
+      return units;
+    }
+    double[] assumedHz = units.numbers(CalciumImaging.ASSUMED_RATE);
+    AttributeTable table = units;
+    for (int fold = 0; fold < plan.folds(); fold++) {
+      double[] meanHz = traces.meanHz(outside(plan, fold, traces));
+      double[] factors = new double[meanHz.length];
+      Arrays.setAll(factors, unit -> meanHz[unit] > 0 ? assumedHz[unit] / meanHz[unit] : Double.NaN);
+      table = table.with(COLUMN + (fold + 1), factors);
+    }
+    return table;
+  }
+
+  private static BinnedRecording.BinFilter outside(TrialPlan plan, int fold, BinnedRecording traces) {
+    TreeMap<Double, Double> heldOutS = new TreeMap<>();
+    Arrays.stream(plan.choice().kept()).filter(trial -> plan.fold()[trial] == fold && !Double.isNaN(plan.windows().zeroS()[trial]))
+        .forEach(trial -> heldOutS.merge(plan.windows().fromS()[trial], plan.windows().toS()[trial], Math::max));
+    return (part, fromS) -> {
+      Map.Entry<Double, Double> window = heldOutS.lowerEntry(fromS + traces.binWidthS() - TrialWindows.ROUNDING_S);
+      boolean heldOutTrial = !traces.hasOneClock() && plan.task()[part] >= 0 && plan.fold()[part] == fold;
+      return !heldOutTrial && (window == null || window.getValue() <= fromS + TrialWindows.ROUNDING_S);
+    };
+  }
+
+  /** The factor of each unit if a fold is held out, which counts from 1. It is 1 for units that have none. */
+  static double[] of(AttributeTable units, int fold) {
+    return units.has(COLUMN + fold)
+        ? Arrays.stream(units.numbers(COLUMN + fold)).map(factor -> factor > 0 ? factor : 1).toArray()
+        : IntStream.range(0, units.rows()).mapToDouble(_ -> 1).toArray();
+  }
+
+  /** The trials of all sessions, scaled for a held-out fold. Those of a single session are kept in memory. */
+  static List<SessionTrials> apply(List<SessionTrials> sessions, AttributeTable units, int fold) {
+    double[] all = of(units, fold);
+    return sessions.stream().map(session -> {
+      double[] factors = Arrays.stream(session.part().neurons()).mapToDouble(unit -> all[unit]).toArray();
+      Supplier<SpikeTrains> reader = () -> scaled(session.read(), factors);
+      return Arrays.stream(factors).allMatch(factor -> factor == 1)
+          ? session
+          : new SessionTrials(session.part(), sessions.size() == 1 ? new Lazy<>(reader) : reader);
+    }).toList();
+  }
+
+  private static SpikeTrains scaled(SpikeTrains recorded, double[] factors) {
+    List<Trial> trials = recorded.trials().stream().map(trial -> {
+      double[] counts = new double[trial.neurons().length];
+      Arrays.setAll(counts, i -> trial.count(i) * factors[trial.neurons()[i]]);
+      return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs());
+    }).toList();
+    return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), trials);
+  }
+}
