@@ -384,7 +384,7 @@ def convert(
     attributes such as ``animal``. An attribute can be a list with a value for each unit.
 
     ``align``: the event that is time 0. ``window``: beginning and end of the part to learn. ``by``: the columns whose values make a
-    condition. ``folds``: number of interleaved folds for cross-validation. ``contiguous``: makes each fold a block of consecutive trials.
+    condition. ``folds``: number of interleaved folds, by default 5; 1: none. ``contiguous``: makes each fold a block of consecutive trials.
     ``fold_column``: a column with your own folds, in place of ``folds``. ``keep_units``, ``keep_trials``: filter expressions such as
     ``"quality == 'good' and rate > 1"``. ``bin``: width of the bins of the
     PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to

@@ -111,7 +111,7 @@ class StoredResultsTest(unittest.TestCase):
         network = self.open_network()
         own = network.predict().recorded_hz
         some = {name: np.asarray(column)[:6] for name, column in TABLE.items()}
-        other = entrain.convert(session(), self.folder / "other.h5", trials=some, window=(0.1, 0.5))
+        other = entrain.convert(session(), self.folder / "other.h5", trials=some, window=(0.1, 0.5), folds=1)
         with self.assertWarnsRegex(entrain.EntrainWarning, "keeps its own score"):
             entrain.compare(network.directory, other)
         self.assertFalse(self.open_network().predict().held_out)

@@ -22,7 +22,7 @@ public final class ConvertOptions {
   private @Nullable String keepTrials;
   private @Nullable String keepUnits;
   private @Nullable Path stimulations;
-  private int folds = 1;
+  private @Nullable Integer folds;
   private boolean contiguous;
   private boolean simultaneous;
   private boolean blocks;
@@ -123,7 +123,7 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** Divides the trials of each task into this number of interleaved folds for cross-validation. */
+  /** Divides the trials of each task into this number of interleaved folds for cross-validation; 1: none. The default is 5. */
   public ConvertOptions folds(int number) {
     folds = number;
     return this;

@@ -27,7 +27,6 @@ import java.util.stream.Stream;
 
 /** Names the command that converts a recording, for users who give the recording itself to a command that needs a converted one. */
 public final class ConversionAdvice {
-  private static final int FOLDS = 5;
   private static final int MOST_CONDITIONS = 4;
 
   /** Share of the trials in which an event must have happened. */
@@ -75,7 +74,7 @@ public final class ConversionAdvice {
 
   /** The usual options that are not among those that the recording has suggested. */
   private static String missing(String options) {
-    return Stream.of("--align EVENT", "--by COLUMN", "--folds " + FOLDS).filter(usual -> !options.contains(usual.split(" ")[0] + " "))
+    return Stream.of("--align EVENT", "--by COLUMN").filter(usual -> !options.contains(usual.split(" ")[0] + " "))
         .collect(Collectors.joining(" "));
   }
 
@@ -93,10 +92,7 @@ public final class ConversionAdvice {
     Optional<String> event = columns.stream().filter(column -> isEvent(trials, column)).findFirst();
     Optional<String> condition =
         columns.stream().filter(column -> isCondition(table, column)).findFirst();
-    long fewest = condition.map(column -> trialsOf(table, column).values().stream().mapToLong(Long::longValue).min().orElse(0))
-        .orElse((long) trials.count());
-    return event.map(column -> " --align " + column).orElse("") + condition.map(column -> " --by " + column).orElse("")
-        + (fewest >= FOLDS ? " --folds " + FOLDS : "");
+    return event.map(column -> " --align " + column).orElse("") + condition.map(column -> " --by " + column).orElse("");
   }
 
   /** Whether a column has a time in most trials. Whole numbers may be those of a condition. */

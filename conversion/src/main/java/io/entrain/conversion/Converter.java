@@ -214,6 +214,9 @@ final class Converter {
   /** Units of pooled sessions are missing from whole folds, unless these are interleaved. */
   private String foldAdvice(UnitRates[] rates) {
     FoldRule rule = settings.folds();
+    if (plan.folds() > 1 && rule.equals(FoldRule.DEFAULT) && Arrays.stream(rates).noneMatch(UnitRates::isComplete)) {
+      return "; a unit must have been observed in each fold, and --folds 1 makes none";
+    }
     return (rule.contiguous() || rule.column() != null) && Arrays.stream(rates).noneMatch(UnitRates::isComplete)
         ? "; a unit must have been observed in each fold, so use interleaved folds in place of "
             + (rule.contiguous() ? "--contiguous" : "--fold-column " + rule.column())
@@ -441,7 +444,8 @@ final class Converter {
     /** Whether a row has data in each fold of each task, unless the fold has no trials of that task. */
     private boolean hasData(int row) {
       return IntStream.range(0, plan.tasks().size()).allMatch(
-          task -> IntStream.range(0, plan.folds()).allMatch(fold -> trialsOfFold[fold][task] == 0 || all.trials()[task][fold][reach + row] > 0));
+          task -> IntStream.range(0, plan.folds())
+              .allMatch(fold -> trialsOfFold[fold][task] == 0 || all.trials()[task][fold][reach + row] > 0));
     }
   }
 

@@ -46,6 +46,9 @@ public final class RecordingIdentity {
         conversion.activityChecksum(), Math.round(1e6 * timing.startS()), Math.round(1e6 * timing.binWidthS()), timing.rows(),
         used.keys(groups), stimulations.toList());
     List<Object> tables = List.of(cells(result.neurons()), cells(used), settings.alignment(), settings.conditions());
+    if (result.folds().isEmpty()) {
+      provenance.withObjectProperty("settings").put("folds", 1); // also if the trials were too few for the default
+    }
     provenance.putObject(EarlierRecordings.RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
     provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));
     return conversion.withProvenance(Json.pretty(provenance));

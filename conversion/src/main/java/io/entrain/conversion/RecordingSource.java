@@ -209,7 +209,7 @@ public record RecordingSource(
     if (rule.column() != null) {
       return TextNode.valueOf("column " + rule.column());
     }
-    return rule.contiguous() ? TextNode.valueOf(rule.count() + " contiguous") : IntNode.valueOf(rule.count());
+    return rule.contiguous() ? TextNode.valueOf(rule.wanted() + " contiguous") : IntNode.valueOf(rule.wanted());
   }
 
   /** Returns this source with the column {@code session} for its units and trials, if other columns divide them into sessions. */

@@ -58,7 +58,8 @@ final class RepeatedTrials {
   }
 
   private static Optional<Pair> atSameTime(double[] zeroS, int[] trials) {
-    int[] order = Arrays.stream(trials).boxed().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).mapToInt(Integer::intValue).toArray();
+    int[] order =
+        Arrays.stream(trials).boxed().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).mapToInt(Integer::intValue).toArray();
     return IntStream.range(1, order.length).filter(i -> zeroS[order[i]] - zeroS[order[i - 1]] < SAME_S)
         .mapToObj(i -> new Pair(order[i - 1], order[i])).findFirst();
   }

@@ -205,7 +205,7 @@ public record SessionPool(
     return Optional.empty();
   }
 
-  /** The sessions of all inputs. One that lacks a value of the user's column of folds could not be scored in each fold. */
+  /** The sessions of all inputs. One with fewer folds than the others could not be scored in each fold. */
   private List<ConvertedSession> sessions(List<Converted> all) {
     int folds = all.stream().flatMap(each -> each.sessions.stream()).flatMap(session -> session.content().stream())
         .mapToInt(content -> content.fitted().size()).max().orElse(0);
@@ -220,7 +220,9 @@ public record SessionPool(
             : read.withTables(
                 read.units().table(), read.trials().table().withConstant(TrialEvents.TIME_UNIT, AttributeTable.cell(each.timeUnitS())));
         int own = session.content().map(content -> content.fitted().size()).orElse(folds);
-        String reason = "--fold-column " + settings.folds().column() + " has " + own + " values, and " + folds + " in another session";
+        String reason = settings.folds().column() == null
+            ? "it has too few trials for the " + folds + " folds of the others; --folds 1 keeps it"
+            : "--fold-column " + settings.folds().column() + " has " + own + " values, and " + folds + " in another session";
         sessions.add((own == folds ? session : session.leftOut(reason)).after(units, trials));
       }
       units += each.sessions.stream().mapToInt(session -> session.units().table().rows()).sum();

@@ -206,10 +206,11 @@ record TrialPlan(
     if (groups.isEmpty()) {
       throw NothingLeft.refusal("no trial is left: " + reasons(choice));
     }
-    column.ifPresentOrElse(given -> dropInOneFold(groups, settings, choice, given), () -> dropRare(groups, settings, choice));
+    int count = settings.folds().countFor(groups.values().stream().mapToInt(List::size).toArray());
+    column.ifPresentOrElse(given -> dropInOneFold(groups, settings, choice, given), () -> dropRare(groups, settings, choice, count));
     dropWithoutUndisturbed(groups, settings, choice);
     List<String> foldValues = column.map(given -> given.folds(choice.kept())).orElse(List.of());
-    int folds = column.isPresent() ? foldValues.size() : settings.folds().count();
+    int folds = column.isPresent() ? foldValues.size() : count;
     boolean contiguous = settings.folds().contiguous();
     boolean byTime = contiguous && (recording instanceof SpikeRecording || recording.hasOneClock());
     int[] usual = new int[table.rows()];
@@ -231,7 +232,8 @@ record TrialPlan(
       int undisturbed = ordered.indexOf(group.undisturbed());
       return stimulations.task(group.stimulation(), ordered.indexOf(group), undisturbed, entry.getValue(), window);
     }).toList();
-    return new TrialPlan(choice, window, rows, zeroS, windows, taskOfTrials(groups, choice), fold, folds, tasks, ordered, stimulated, notes);
+    return new TrialPlan(
+        choice, window, rows, zeroS, windows, taskOfTrials(groups, choice), fold, folds, tasks, ordered, stimulated, notes);
   }
 
   private static int[] taskOfTrials(Map<TaskKey, List<Integer>> groups, Choice choice) {
@@ -278,7 +280,9 @@ record TrialPlan(
       throw new ConfigException(
           "the windows of the trials overlap so much that they cannot be divided into " + folds + " folds without common spikes; choose a "
               + "shorter --window, or "
-              + (rule.column() != null ? "--folds in place of --fold-column " + rule.column() : "fewer --folds; --folds 1 holds out nothing"));
+              + (rule.column() != null
+                  ? "--folds in place of --fold-column " + rule.column()
+                  : "fewer --folds; --folds 1 holds out nothing"));
     }
     return fold;
   }
@@ -319,9 +323,9 @@ record TrialPlan(
     }
   }
 
-  /** Drops the trials of tasks that cannot have one in each fold. */
-  private static void dropRare(Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice) {
-    int folds = settings.folds().count();
+  /** Drops the trials of tasks that cannot have one in each fold. Folds that nobody has asked for cost only the tasks with one trial. */
+  private static void dropRare(Map<TaskKey, List<Integer>> groups, ConversionSettings settings, Choice choice, int folds) {
+    boolean asked = settings.folds().count() != null;
     int most = groups.values().stream().mapToInt(List::size).max().orElse(0);
     if (most < folds) {
       throw NothingLeft.refusal(
@@ -329,9 +333,12 @@ record TrialPlan(
               + (choice.count() == 1 ? "; to divide a recording without trials, list segments of equal length in --trials" : ""));
     }
     groups.entrySet().removeIf(group -> {
-      boolean rare = group.getValue().size() < folds;
+      boolean rare = group.getValue().size() < (asked ? folds : Math.min(2, folds));
       if (rare) {
-        String reason = group.getKey().name(settings) + " has fewer trials than --folds " + folds;
+        String reason = group.getKey().name(settings)
+            + (asked
+                ? " has fewer trials than --folds " + folds
+                : " has one trial, which cannot be both learned and held out (--folds 1 keeps it)");
         group.getValue().forEach(trial -> choice.drop(trial, reason));
       }
       return rare;

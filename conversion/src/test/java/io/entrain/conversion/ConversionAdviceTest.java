@@ -20,14 +20,14 @@ class ConversionAdviceTest {
     assertThatThrownBy(() -> ConversionAdvice.session(RECORDINGS.resolve("session.nwb")))
         .hasMessageEndingWith(
             "session.nwb: must be converted first: entrain convert src/test/resources/recordings/session.nwb session.h5"
-                + " --align go_cue --by side --folds 5");
+                + " --align go_cue --by side");
   }
 
   @Test
   void shouldLeaveOutWhatTheRecordingDoesNotSay() {
     assertThat(ConversionAdvice.of(RECORDINGS.resolve("counts.npy")).orElseThrow().lines()).satisfiesExactly(
         command -> assertThat(command).endsWith("counts.npy counts.h5"),
-        advice -> assertThat(advice).contains("--align EVENT --by COLUMN --folds 5", "entrain inspect ").endsWith("counts.npy"));
+        advice -> assertThat(advice).contains("--align EVENT --by COLUMN", "entrain inspect ").endsWith("counts.npy"));
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FoldRuleTest {
   private static final FoldRule BLOCK = new FoldRule(1, false, "block");
@@ -54,6 +55,21 @@ class FoldRuleTest {
   @Test
   void shouldDivideEachConditionIntoContiguousBlocks() {
     assertThat(folds(convert(trials("side", "a,a,a,b,a,b,b,a"), new FoldRule(3, true, null)))).isEqualTo("1,1,2,1,2,2,3,3");
+  }
+
+  @Test
+  void shouldMakeFiveFoldsByDefaultAndKeepRareConditions() {
+    Conversion conversion = convert(trials("side", "a,a,a,a,a,a,b,b,c"), FoldRule.DEFAULT);
+    assertThat(folds(conversion)).isEqualTo("1,2,3,4,5,1,1,2,");
+    assertThat(conversion.omissions()).singleElement().asString().contains("side=c has one trial", "--folds 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a,a,a,a,b,b", "a,a,a,a,a,b,c,d,e,f,g"})
+  void shouldMakeNoFoldsByDefaultIfTheTrialsAreTooFew(String sides) {
+    Conversion conversion = convert(trials("side", sides), FoldRule.DEFAULT);
+    assertThat(conversion.omissions()).isEmpty();
+    assertThat(conversion.result().provenance()).isEqualTo(convert(trials("side", sides), FoldRule.interleaved(1)).result().provenance());
   }
 
   @Test

@@ -47,7 +47,9 @@ record CaseRecording(FitCase fitCase, Path folder, boolean changed) {
   Path write() throws IOException {
     SyntheticSessions tables = new SyntheticSessions(Files.createDirectories(folder));
     ConvertOptions options = ConvertOptions.defaults().align("cue").window(-0.1, 0.3).by("side");
-    if (!fitCase.has(Feature.NO_FOLDS)) {
+    if (fitCase.has(Feature.NO_FOLDS)) {
+      options.folds(1);
+    } else {
       options.foldColumn("block");
     }
     if (fitCase.has(Feature.IMAGING)) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain convert session.nwb m1.h5 --align go_cue_time --window -1s:2s --by side",
       "  entrain convert phy-folder m1.h5 --trials trials.csv --keep-units \"rate > 1\"",
-      "  entrain convert day1.nwb day2.nwb day3.nwb m1.h5 --by side --folds 5",
+      "  entrain convert day1.nwb day2.nwb day3.nwb m1.h5 --by side",
       "  entrain fit my-network m1.h5"
     })
 public final class ConvertCommand extends BaseCommand {
@@ -128,13 +128,13 @@ public final class ConvertCommand extends BaseCommand {
         names = "--folds",
         paramLabel = "F",
         converter = OptionConverters.Positive.class,
-        defaultValue = "1",
-        description = "Divide the trials of each condition into F interleaved folds for cross-validation; 'entrain fit' holds one out.")
-    private int folds = 1;
+        description = "Divide the trials of each condition into F interleaved folds for cross-validation; 'entrain fit' holds one out. "
+            + "1 makes none (default: " + FoldRule.DEFAULT_COUNT + ", or none if the trials are too few).")
+    private @Nullable Integer folds;
 
     @Option(
         names = "--contiguous",
-        description = "With --folds: make each fold a contiguous block of the trials of each condition, for recordings that drift.")
+        description = "Make each fold a contiguous block of the trials of each condition, for recordings that drift.")
     private boolean contiguous;
 
     @Option(

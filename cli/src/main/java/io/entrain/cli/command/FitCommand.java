@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {ExitCode.OK_TEXT, ExitCode.FAILED_TEXT, ExitCode.BAD_INPUT_TEXT, ExitCode.INTERRUPTED_TEXT, ExitCode.ENDED_EARLY_TEXT},
     footer = {
-      "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side --folds 5",
+      "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side",
       "  entrain fit my-data session.h5",
       "  entrain fit generated session.h5 --inputs pulses"
     })
