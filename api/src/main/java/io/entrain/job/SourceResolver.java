@@ -4,6 +4,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.conversion.RecordingFile;
+import io.entrain.conversion.StoredFolds;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
@@ -66,9 +68,11 @@ public final class SourceResolver {
     refuse("`keep_external_input`", sources.keepExternalInput(), rule);
   }
 
-  /** Refuses the sources that would choose what a method chooses itself. */
+  /** Refuses the sources that would choose what a method chooses itself, and a fold whose activity is also in the other ones. */
   static void requireSupported(InitSources sources, FitMethod method) {
     method.requireSupportedSources(Json.of(sources).propertyStream().map(Map.Entry::getKey).toList());
+    sources.targetFiles().stream().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent())
+        .forEach(file -> StoredFolds.requireSeparate(file, sources.heldOutFold().orElse(0), true));
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {

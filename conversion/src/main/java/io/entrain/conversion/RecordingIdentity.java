@@ -48,6 +48,8 @@ public final class RecordingIdentity {
     List<Object> tables = List.of(cells(result.neurons()), cells(used), settings.alignment(), settings.conditions());
     if (result.folds().isEmpty()) {
       provenance.withObjectProperty("settings").put("folds", 1); // also if the trials were too few for the default
+    } else {
+      provenance.put(StoredFolds.SEPARATE, true);
     }
     provenance.putObject(EarlierRecordings.RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
     provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));

@@ -2,8 +2,10 @@ package io.entrain.conversion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.CalciumImaging;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.SmoothingKernel;
@@ -21,11 +23,17 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No activity of one fold gets into another one. All windows last 1 s from the beginning of their trial. */
 class SeparateFoldsTest {
   private static final FoldRule FIVE = FoldRule.interleaved(5);
   private static final AttributeTable UNIT = AttributeTable.ofRows(1).with("id", new double[] {1});
+
+  @TempDir
+  Path folder;
 
   private static AttributeTable trials(int count, IntToDoubleFunction startS) {
     return AttributeTable.ofRows(count).with(Trials.START, IntStream.range(0, count).mapToDouble(startS).toArray());
@@ -139,6 +147,56 @@ class SeparateFoldsTest {
     assertApart(convert(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 100 + 0.5 * trial))), FIVE).trials(), 1);
     assertThat(convert(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 0.001 * trial))), FIVE).trials().texts("fold"))
         .startsWith("1", "2", "3").doesNotContain("");
+  }
+
+  /** A session of 50 trials with one cell, whose activity in the trials of fold 1 is multiplied. */
+  private static Recording traces(int parts, float gain) {
+    BinnedRecording raw = bins(parts, 1000 / parts, 0.05);
+    float[] counts = raw.counts();
+    IntStream.range(0, counts.length).filter(bin -> bin / 20 % 5 == 0).forEach(bin -> counts[bin] *= gain);
+    double factor = 2 * 50 / IntStream.range(0, counts.length).mapToDouble(bin -> counts[bin]).sum();
+    IntStream.range(0, counts.length).forEach(bin -> counts[bin] *= (float) factor);
+    return raw.with(new Trials(trials(50, trial -> parts == 1 ? trial : 0))).withUnits(UNIT.withConstant(CalciumImaging.ASSUMED_RATE, "2"));
+  }
+
+  private static double meanHz(RecordingFile file, boolean heldOut) {
+    return file.trials(1).getFirst().read().trials().stream().filter(trial -> (trial.fold() == 0) == heldOut)
+        .mapToDouble(trial -> Arrays.stream(trial.counts()).sum()).average().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 50})
+  void shouldScaleTracesWithoutTheHeldOutTrials(int parts) {
+    ConvertedRecording changed = convert(traces(parts, 3), FIVE);
+    changed.write(folder.resolve("changed.h5"));
+    RecordingFile file = new RecordingFile(folder.resolve("changed.h5"));
+    assertThat(changed.folds().getFirst().fitted().getFirst())
+        .containsExactly(convert(traces(parts, 1), FIVE).folds().getFirst().fitted().getFirst(), within(1e-5f));
+    assertThat(meanHz(file, false)).isCloseTo(2, within(1e-5));
+    assertThat(meanHz(file, true)).isCloseTo(6, within(0.5));
+  }
+
+  /** A file that does not say that its folds are separate, in which the trials have these beginnings. */
+  private RecordingFile unchecked(ConvertedRecording result, IntToDoubleFunction startS) {
+    Path file = folder.resolve("unchecked.h5");
+    new ConvertedRecording(
+        result.neurons(), result.trials().with(trials(result.trials().rows(), startS)), result.tasks(), result.timing(), result.rates(),
+        result.folds(), result.activity(), result.stimulations(), result.provenance().replace(StoredFolds.SEPARATE, "other")).write(file);
+    return new RecordingFile(file);
+  }
+
+  @Test
+  void shouldRefuseStoredFoldsOnlyIfTheyLeak() {
+    ConvertedRecording result = convert(spikes(trials(20, trial -> trial), DoubleStream.empty()), FIVE);
+    StoredFolds.requireSeparate(unchecked(result, trial -> 1.5 * trial), 1, true);
+    StoredFolds.requireSeparate(unchecked(result, _ -> 0), 1, true);
+    StoredFolds.requireSeparate(unchecked(result, trial -> trial), 1, false);
+    StoredFolds.requireSeparate(unchecked(result, trial -> 0.5 * trial), 0, true);
+    assertThatThrownBy(() -> StoredFolds.requireSeparate(unchecked(result, trial -> trial), 1, true)).hasMessageContaining("smoothing");
+    assertThatThrownBy(() -> StoredFolds.requireSeparate(unchecked(result, trial -> trial - trial % 2), 1, false))
+        .hasMessageContainingAll("windows of different folds overlap", "Convert the recording again");
+    assertThatThrownBy(() -> StoredFolds.requireSeparate(unchecked(convert(traces(1, 1), FIVE), trial -> trial), 1, false))
+        .hasMessageContaining("scaled by all trials");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.conversion.RecordingFile;
+import io.entrain.conversion.StoredFolds;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -114,6 +115,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
 
   /** Begins anew. {@code ownParameters}: whether an earlier estimation has chosen the parameters, so that this one does it again. */
   private Prepared estimate(FitSpec spec, DesignOverrides overrides, int fold, boolean ownParameters) {
+    StoredFolds.requireSeparate(recording, fold, !recording.hasTrials());
     Path directory = request.directory();
     if (ownParameters) {
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
