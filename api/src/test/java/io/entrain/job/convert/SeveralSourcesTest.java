@@ -167,7 +167,7 @@ class SeveralSourcesTest {
     options.trials(data.table("twice", "start_time,stop_time,side", twice)).keepTrials("start_time >= 0");
     assertThatThrownBy(first::get).hasMessageContaining("begin anew at 0 s");
     options.sessionId("none");
-    assertThat(first.get().trials()).isEqualTo(2 * TRIALS);
+    assertThatThrownBy(first::get).hasMessageContaining("one trial is listed twice");
   }
 
   @Test
