@@ -153,7 +153,7 @@ class Comparison(Tables):
 
     @property
     def explained(self) -> float:
-        """The noise-corrected R² in percent: of the trained neurons, in the held-out trials if there are any."""
+        """The noise-corrected R² in percent: of the trained neurons, in the held-out trials. NaN if only learned ones were compared."""
         return self._main_score("explained")
 
     @property

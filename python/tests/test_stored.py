@@ -113,7 +113,7 @@ class StoredResultsTest(unittest.TestCase):
         some = {name: np.asarray(column)[:6] for name, column in TABLE.items()}
         other = entrain.convert(session(), self.folder / "other.h5", trials=some, window=(0.1, 0.5), folds=1)
         with self.assertWarnsRegex(entrain.EntrainWarning, "keeps its own score"):
-            entrain.compare(network.directory, other)
+            self.assertTrue(np.isnan(entrain.compare(network.directory, other).explained), "some of these trials were learned")
         self.assertFalse(self.open_network().predict().held_out)
         recorded_hz = network.predict().recorded_hz
         self.assertFalse(np.allclose(recorded_hz, own))

@@ -32,11 +32,11 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
   /**
    * Returns the ablation; empty if the intact score is too uncertain, or if the recording is embedded in a balanced network.
    *
-   * @param score that of the comparison, in the trials of {@code fold}
+   * @param score that of the comparison, in the trials of {@code fold}. Without a fold, the learned rates are scored
    */
   public Optional<Ablation> run(TestResults test, Optional<VarianceShare> score, int fold) {
     ExperimentConfig config = directory.loaded().experiment();
-    Optional<VarianceShare> inTrials = score.filter(share -> !Double.isNaN(share.explainable().value()));
+    Optional<VarianceShare> inTrials = score.filter(share -> fold > 0 && !Double.isNaN(share.explainable().value()));
     boolean scored = inTrials.map(share -> share.hasSignal() && share.explained().isKnown()).orElse(true);
     if (!scored || RecordedUnits.of(config).count() != recording.session().neurons().rows()) {
       return Optional.empty();

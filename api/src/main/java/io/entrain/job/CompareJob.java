@@ -172,7 +172,7 @@ public final class CompareJob {
   private Result compareTest(IntFunction<Estimates> ofFold, boolean isScoreOfFit) {
     Path spikes = request.testFolder() == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.testFolder());
     SpikeTrains allModel = read(spikes);
-    List<SessionTrials> sessions = RecordingValidator.read(recording);
+    List<SessionTrials> sessions = RecordingValidator.read(recording, 0);
     SpikeTrains first = sessions.getFirst().read();
     RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold(), 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
@@ -194,7 +194,7 @@ public final class CompareJob {
         .filter(session -> fold > 0 && session.undisturbedTasks() >= Math.min(controlTasks, session.tasks().size()))
         .map(_ -> estimates.get().rates().resolved());
     Optional<String> denoising = denoised.flatMap(rates -> rates.denoise(reporter));
-    ComparedSessions compared = new ComparedSessions(allModel, sessions, reporter);
+    ComparedSessions compared = new ComparedSessions(allModel, RecordingValidator.read(recording, fold), reporter);
     ResultInputs inputs = inputs(spikes, fold);
     List<SessionComparison> parts = compareSessions(
         compared, sessions, spikes, inputs, denoised,
@@ -337,7 +337,7 @@ public final class CompareJob {
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
     SpikeTrains allModel = read(spikes);
-    List<SessionTrials> sessions = RecordingValidator.read(recording);
+    List<SessionTrials> sessions = RecordingValidator.read(recording, 0);
     IntUnaryOperator taskOf = RecordingValidator.ofPerturbation(network, recording, allModel, sessions.getFirst().read(), mixed);
     ComparedSessions compared = new ComparedSessions((mixed ? allModel.withTasks(_ -> 0) : allModel).from(fromMs), sessions, reporter);
     List<ComparedResponses> responses = compared.map((part, model, trials) -> {
@@ -400,7 +400,7 @@ public final class CompareJob {
     List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
     List<VarianceShare> shares = responses.shares(NeuronAttributes.roles(neurons)).stream().map(naming).toList();
     try (Hdf5File file = Hdf5File.open(spikes)) {
-      return new ComparisonResults(
+      ComparisonResults results = new ComparisonResults(
           responses.comparison(), shares, areaShares.stream().map(naming).toList(),
           compared.shares(ofSessions).stream().map(naming).toList(),
           responses.variability().filter(_ -> shares.getLast().trials().equals(VarianceShare.HELD_OUT)),
@@ -408,6 +408,8 @@ public final class CompareJob {
               InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(),
               neurons.rows()),
           neurons, stimulations, baselineName);
+      boolean learned = request.perturbation() == null && results.scoredTrials().equals("all") && LearnedTrials.areIn(recording, network);
+      return learned ? results.withoutScores() : results;
     }
   }
 

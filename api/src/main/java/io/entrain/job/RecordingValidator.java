@@ -77,18 +77,18 @@ final class RecordingValidator {
   record Alignment(String event, double startMs) {}
 
   /**
-   * Reads the recorded activity.
+   * Reads the recorded activity. Imaged traces have the scale that they have without the held-out fold.
    *
    * @throws ConfigException if the file has another form; the message says which is needed
    */
-  static List<SessionTrials> read(RecordingFile file) {
+  static List<SessionTrials> read(RecordingFile file, int heldOutFold) {
     Path recording = file.path();
     try {
       if (file.sessionIfConverted().isEmpty()) {
         return List.of(SessionTrials.of(SpikeTrains.read(recording)));
       }
-      SessionTrials first = file.trials(0).getFirst();
-      return first.part().group().isEmpty() ? List.of(SessionTrials.of(first.read())) : file.trials(0);
+      SessionTrials first = file.trials(heldOutFold).getFirst();
+      return first.part().group().isEmpty() ? List.of(SessionTrials.of(first.read())) : file.trials(heldOutFold);
     } catch (DataFileException e) {
       if (Files.isReadable(recording) && !isComparable(recording)) {
         throw new ConfigException(
@@ -297,7 +297,7 @@ final class RecordingValidator {
   }
 
   /** {@code undivided}: the fold of the used trials if the recording has no folds. A comparison reads them all as fold 1. */
-  private static Map<String, String> folds(Session session, String undivided) {
+  static Map<String, String> folds(Session session, String undivided) {
     AttributeTable trials = session.trials();
     Map<String, String> folds = new HashMap<>();
     Map<String, Integer> occurrences = new HashMap<>();

@@ -3,6 +3,7 @@ package io.entrain.comparison;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.InputBalance;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +41,34 @@ public record ComparisonResults(
   /** The main result: the share of the trained neurons in the last group of trials, which are the held-out ones if there are any. */
   public VarianceShare score() {
     return shares.reversed().stream().filter(share -> share.neurons().equals(NeuronRole.TRAINED)).findFirst().orElse(shares.getLast());
+  }
+
+  /**
+   * The same without the scores of trained neurons, for trials that the network has learned. It has also learned their noise, which the
+   * noise correction takes for signal, so that such a score can be far above 100 %.
+   */
+  public ComparisonResults withoutScores() {
+    NeuronVariances all = comparison.variances();
+    double[] byNetwork = new double[all.byNetwork().length];
+    Arrays.setAll(byNetwork, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
+    Comparison unscored = new Comparison(
+        comparison.model(), comparison.recorded(), comparison.correlation(), comparison.ceiling(), comparison.bitsPerSpike(),
+        new NeuronVariances(all.explainable(), byNetwork, all.byMean(), all.byBaseline()), Double.NaN);
+    return new ComparisonResults(
+        unscored, shares.stream().map(share -> isTrained(share.neurons()) ? withoutScore(share) : share).toList(),
+        areas.stream().map(ComparisonResults::withoutScore).toList(), sessions.stream().map(ComparisonResults::withoutScore).toList(),
+        variability, balance, neurons, stimulations, baseline);
+  }
+
+  private static boolean isTrained(String role) {
+    return !role.equals(NeuronRole.HELD_OUT) && !role.equals(NeuronRole.UNTRAINED);
+  }
+
+  private static VarianceShare withoutScore(VarianceShare share) {
+    VarianceShare.Share none = VarianceShare.Share.UNKNOWN;
+    return new VarianceShare(
+        share.trials(), share.trialCount(), share.neurons(), share.neuronCount(), share.explainable(), none, none, none, none,
+        new VarianceShare.OfTotal(Double.NaN, Double.NaN, Double.NaN));
   }
 
   /** Whether the neurons hardly respond to anything but stimulations, so that the score says little about the network. */

@@ -1,11 +1,13 @@
 package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.FitSpec;
@@ -84,15 +86,14 @@ class HeldOutActivityIT {
     return List.of(usual, convert("changed", frames, periodFrames, imaged));
   }
 
-  private VarianceShare fit(String name, Path recording, FitSpec spec) {
+  private ComparisonResults compare(String name, Path recording, FitSpec spec) {
     FitJob.Request request = new FitJob.Request(folder.resolve(name), recording, spec.withLoops(4).withSeed(1L));
-    return FitJob.run(request, JobContext.local(1, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow().results()
-        .score();
+    return FitJob.run(request, JobContext.local(1, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow().results();
   }
 
   private void assertFitsAlike(List<Path> recordings) {
-    VarianceShare usual = fit("usual", recordings.getFirst(), FitSpec.DEFAULT);
-    VarianceShare changed = fit("changed", recordings.getLast(), FitSpec.DEFAULT);
+    VarianceShare usual = compare("usual", recordings.getFirst(), FitSpec.DEFAULT).score();
+    VarianceShare changed = compare("changed", recordings.getLast(), FitSpec.DEFAULT).score();
     assertThat(usual.trials()).isEqualTo(VarianceShare.HELD_OUT);
     assertThat(changed.explained()).isNotEqualTo(usual.explained());
     assertSameFiles("entrain.conf", "utarg.h5", "wpWeightIn.h5", "X_trial.h5");
@@ -117,6 +118,23 @@ class HeldOutActivityIT {
   @Test
   void shouldLearnNothingThroughTheScaleOfImagedTraces() throws IOException {
     assertFitsAlike(usualAndChanged(40, true));
+  }
+
+  @Test
+  void shouldScoreImagedTracesInTheScaleThatWasLearned() throws IOException {
+    Path recording = usualAndChanged(40, true).getLast();
+    double[] scales = ConvertedRecording.session(recording).orElseThrow().neurons().numbers("scale_without_fold1");
+    double[] storedHz = ConvertedRecording.session(recording).orElseThrow().neurons().numbers("rate");
+    double[] scoredHz = compare("network", recording, FitSpec.DEFAULT).comparison().recorded().ratesHz();
+    assertThat(scoredHz[0]).isCloseTo(storedHz[0] * scales[0], withinPercentage(1)).isGreaterThan(1.5 * storedHz[0]);
+  }
+
+  @Test
+  void shouldGiveNoScoreIfAllTrialsWereLearned() throws IOException {
+    ComparisonResults results = compare("network", convert("usual", activity(40), 40, false), FitSpec.DEFAULT.withFold(0));
+    assertThat(results.score().hasSignal()).isTrue();
+    assertThat(results.score().explained().value()).isNaN();
+    assertThat(Arrays.stream(results.comparison().explained())).hasSize(UNITS).allMatch(share -> share.isNaN());
   }
 
   /** Unlike a fit, an initialisation takes the smoothed rates for its targets. */

@@ -208,7 +208,8 @@ public final class CompareOutput {
     }
     if (shares.stream().allMatch(share -> Double.isNaN(share.explained().value()))) {
       screen.text(
-          "the explained variance is not known: it needs two trials of the network and of a recorded task, with more than noise");
+          "the explained variance is not known: it needs two trials of the network, and two of a recorded task that it has not learned, "
+              + "with more than noise");
     }
     screen.detail("The Kolmogorov-Smirnov (KS) statistic is 0 for equal distributions, and 1 if they do not overlap.");
   }

@@ -102,11 +102,7 @@ final class FitSummary {
           "These " + score.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
     } else if (score.hasReportedScore()) {
-      String which = heldOut
-          ? " in trials that it has not learned"
-          : score.trials().equals("all")
-              ? "; no trials were held out, so this includes noise that it has learned"
-              : " in " + score.trials() + ", which it may have learned";
+      String which = heldOut ? " in trials that it has not learned" : " in " + score.trials() + ", which it may have learned";
       CompareOutput.printDifference(score, screen);
       screen.detail(
           String.format(
