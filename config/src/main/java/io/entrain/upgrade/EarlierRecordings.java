@@ -7,7 +7,15 @@ public final class EarlierRecordings {
   /** The field of the provenance with the checksum of the mean rates, under the name of their smoothing. Fits of 0.6.0 need it. */
   public static final String RATES = "rates_sha256";
 
+  /** The version of the provenance of a new recording. That of releases before 0.9.0 has no version, and counts as 1. */
+  public static final int FORMAT_VERSION = 2;
+
   private EarlierRecordings() {}
+
+  /** Whether Entrain has converted a recording without keeping the activity of each fold out of the others, as in version 1. */
+  public static boolean mayMixFolds(JsonNode provenance) {
+    return provenance.has("settings") && provenance.path("format_version").asInt(1) < FORMAT_VERSION;
+  }
 
   /**
    * Compares the provenances of two recordings, of which one has no checksum of its content, as before 0.7.0. The contents of the source

@@ -48,9 +48,8 @@ public final class RecordingIdentity {
     List<Object> tables = List.of(cells(result.neurons()), cells(used), settings.alignment(), settings.conditions());
     if (result.folds().isEmpty()) {
       provenance.withObjectProperty("settings").put("folds", 1); // also if the trials were too few for the default
-    } else {
-      provenance.put(StoredFolds.SEPARATE, true);
     }
+    provenance.put("format_version", EarlierRecordings.FORMAT_VERSION);
     provenance.putObject(EarlierRecordings.RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
     provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));
     return conversion.withProvenance(Json.pretty(provenance));
@@ -121,7 +120,7 @@ public final class RecordingIdentity {
     return first.isMissingNode() || second.isMissingNode() ? learned.equals(provenance) : EarlierRecordings.haveSameOrigin(first, second);
   }
 
-  private static JsonNode parse(String provenance) {
+  static JsonNode parse(String provenance) {
     try {
       return new ObjectMapper().readTree(provenance);
     } catch (JsonProcessingException _) {

@@ -14,6 +14,7 @@ import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.Trials;
+import io.entrain.upgrade.EarlierRecordings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +23,6 @@ import java.util.stream.IntStream;
 
 /** Checks the folds of a converted recording whose provenance does not say that they were kept apart. The file is only read. */
 public final class StoredFolds {
-  /** The field of the provenance which says that no activity of one fold is in another one. */
-  static final String SEPARATE = "separate_folds";
-
   private final RecordingFile recording;
   private final Session session;
   private final JsonFields settings;
@@ -45,10 +43,10 @@ public final class StoredFolds {
     if (heldOutFold == 0 || !recording.session().trials().has("fold")) {
       return;
     }
-    JsonFields provenance = JsonFields.parse(recording.path(), recording.session().provenance());
-    Optional<String> leak = provenance.has(SEPARATE) || !provenance.has("settings")
-        ? Optional.empty()
-        : new StoredFolds(recording, provenance.object("settings")).leak(smoothed);
+    String provenance = recording.session().provenance();
+    Optional<String> leak = EarlierRecordings.mayMixFolds(RecordingIdentity.parse(provenance))
+        ? new StoredFolds(recording, JsonFields.parse(recording.path(), provenance).object("settings")).leak(smoothed)
+        : Optional.empty();
     if (leak.isPresent()) {
       throw new ConfigException(
           "%s: a network would learn activity of the held-out trials, because %s. Convert the recording again into a new file, "

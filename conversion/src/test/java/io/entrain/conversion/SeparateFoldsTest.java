@@ -181,7 +181,7 @@ class SeparateFoldsTest {
     Path file = folder.resolve("unchecked.h5");
     new ConvertedRecording(
         result.neurons(), result.trials().with(trials(result.trials().rows(), startS)), result.tasks(), result.timing(), result.rates(),
-        result.folds(), result.activity(), result.stimulations(), result.provenance().replace(StoredFolds.SEPARATE, "other")).write(file);
+        result.folds(), result.activity(), result.stimulations(), result.provenance().replace("format_version", "other")).write(file);
     return new RecordingFile(file);
   }
 
