@@ -143,7 +143,7 @@ public final class PerturbJob {
         }
       }
       if (request.file() != null) {
-        check.require(PerturbationResultsFile.scanFile(folder, request.file()), PerturbationResultsFile::isScan);
+        check.require(PerturbationResultsFile.scanFile(folder, request.file()), file -> PerturbationResultsFile.isScan(file, choices));
       }
     }
     return choices;

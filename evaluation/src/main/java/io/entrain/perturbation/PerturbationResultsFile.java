@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,10 +92,11 @@ public final class PerturbationResultsFile {
     return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + "-scan.txt");
   }
 
-  /** Whether a file is such a list, of which at least one perturbation is still there. */
-  public static boolean isScan(Path file) throws IOException {
-    Set<String> stored = Set.copyOf(Directories.names(Directories.of(file)));
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().anyMatch(name -> stored.contains(name + ENDING));
+  /** Whether a file is such a list, of which at least one perturbation is still there, or is among those that are asked for now. */
+  public static boolean isScan(Path file, List<PerturbationChoice> choices) throws IOException {
+    Set<String> known = new HashSet<>(Directories.names(Directories.of(file)));
+    choices.forEach(choice -> known.add(choice.fileName() + ENDING));
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().anyMatch(name -> known.contains(name + ENDING));
   }
 
   /**
