@@ -17,7 +17,7 @@ public final class OptionNames {
       "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
       "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
       "window",
-      "sessions", "simultaneous", "unit_id", "variability",
+      "sessions", "simultaneous", "unit_id", "variability", "no_variability",
       "trial_id", "session_id", "blocks", "impute_conditions", "into", "save_in", "restore");
 
   private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");

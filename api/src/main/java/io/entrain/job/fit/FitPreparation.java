@@ -165,10 +165,8 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
       Optional<RecordedVariability> variability =
           design.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
       if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {
-        warnings.add(
-            new Warning(
-                Warning.Kind.LOW_VARIABILITY,
-                "`variability` has no effect: it needs about a dozen single training trials, and a network without static synapses"));
+        throw new ConfigException(
+            "`variability`: needs about a dozen single training trials, and a network without static synapses; give `no_variability`");
       }
       CouplingFallback fallback = new CouplingFallback((outcome, message) -> {
         plan.addOutcome(outcome);

@@ -231,6 +231,14 @@ class FitJobIT {
     assertSweepHasTheSameTargets();
   }
 
+  @Test
+  void shouldRefuseTrialCurrentsThatTheNetworkCannotHave() {
+    Path network = temporary.resolve("balanced");
+    FitSpec spec = new FitSpec(2, RecordedNetwork.Inputs.NONE, List.of(), List.of(), null, true, 2, 7L, List.of("K = 2"));
+    assertThatThrownBy(() -> fit(network, spec.withVariability(true))).hasMessageContainingAll("static synapses", "`no_variability`");
+    assertThat(network.resolve("learning-curve.csv")).doesNotExist();
+  }
+
   /** Without inputs, there is no regression, so the pilot runs are trained. */
   @Test
   void shouldContinueAPilotRunThatWasCancelledFromItsCheckpoint() {
