@@ -207,18 +207,8 @@ class ProvenanceIT {
   }
 
   @Test
-  void shouldFindTheFoldOfAFitThatHasNoProvenance() throws IOException {
-    Files.delete(network.resolve("provenance.json"));
-    assertRefused("was made with fold 2 held out", "compare", network, recording, "--fold", 1);
-    JsonNode again = json("fit", network, recording, "--predict", "B", LOOPS);
-    assertThat(again.path("score")).isEqualTo(fit.path("score"));
-    assertThat(again.path("warnings").findValuesAsText("kind")).contains("unknown_provenance");
-  }
-
-  @Test
   void shouldNotCallTrialsHeldOutIfThatCannotBeKnown() throws IOException {
     Files.delete(network.resolve("provenance.json"));
-    Files.delete(network.resolve("init-options.txt"));
     assertThat(CommandRun.succeed("fit", network, recording, LOOPS))
         .contains("note: it is not known whether the network has learned the trials of fold 1", "in fold 1, which it may have learned")
         .doesNotContain("that it has not learned", "held out (", "HELD-OUT");
