@@ -114,19 +114,21 @@ class SweepJobTest {
   }
 
   @Test
-  void shouldNameTheReleaseOfEachNetworkAndWarnIfThereAreSeveral() throws IOException {
+  void shouldMakeNetworksOfAnotherMethodAgainOnlyIfAnythingIsLeftToCompute() throws IOException {
     new SmallExperiment(directory, "");
     JobContext context = JobContext.local(1, JobListener.NONE);
     sweep(2, context).networks().forEach(network -> backdate(network.directory()));
-    assertThat(sweep(2, context).warnings()).isEmpty();
-    Files.delete(directory.resolve("sweep/seed=2/test.h5"));
-    SweepJob.Result mixed = sweep(3, context);
+    SweepJob.Result stored = sweep(2, context);
+    assertThat(stored.warnings()).isEmpty();
+    assertThat(stored.networks()).extracting(NetworkResult::release).containsExactly("0.6.0", "0.6.0");
+
+    SweepJob.Result extended = sweep(3, context);
+    assertThat(extended.networks()).extracting(NetworkResult::name).containsExactly("seed=1-refit1", "seed=2-refit1", "seed=3");
+    assertThat(extended.warnings()).map(Warning::message).singleElement().asString().contains("0.6.0 (seed=1; seed=2)", "made again");
+    assertThat(directory.resolve("sweep/seed=2/test.h5")).isNotEmptyFile();
     String now = Release.version();
-    assertThat(mixed.networks()).extracting(NetworkResult::release).containsExactly("0.6.0", "0.6.0+" + now, now);
-    assertThat(mixed.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.UNKNOWN_PROVENANCE).map(Warning::message)
-        .singleElement().asString().contains("0.6.0 (seed=1)", "0.6.0+" + now + " (seed=2)", now + " (seed=3)", "methods can differ");
     assertThat(Files.readAllLines(sweep(1, context).files().getFirst())).map(row -> row.substring(row.lastIndexOf(',') + 1))
-        .containsExactly("release", "0.6.0+" + now, now, "0.6.0");
+        .containsExactly("release", now, now, now);
   }
 
   /** Makes a network look as if release 0.6.0 had initialised it. */
