@@ -5,7 +5,6 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.output.ResultFiles;
-import io.entrain.plot.FigureFiles;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.resources.ResourceFile;
