@@ -17,6 +17,7 @@ import io.entrain.job.JobListener;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
+import io.entrain.provenance.ProvenanceFile;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
@@ -58,7 +59,9 @@ class SweepIT {
   private record LocalSteps() implements SweepSteps {
     @Override
     public void initialise(Path network, GivenSettings settings) {
-      LocalExperiment.init(network, new InitOptions(0, null, 1).with(settings), TargetDivision.NONE, ProgressListener.NONE, _ -> {});
+      LocalExperiment.init(
+          network, new InitOptions(0, null, 1).with(settings), TargetDivision.NONE, ProgressListener.NONE,
+          ProvenanceFile.writer(GENERATED, network));
     }
 
     @Override
