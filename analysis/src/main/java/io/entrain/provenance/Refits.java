@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -44,15 +45,14 @@ public final class Refits {
    * Creates a new directory for each network of another method. None is needed if all networks are complete and of one known release,
    * because nothing is computed then.
    *
-   * @param networks the newest directories of all networks that the job needs; they need not exist
+   * @param parts all networks that the job needs
+   * @param directory gives the newest directory of one; it need not exist
    * @param notices receives a sentence if any network is made again
    */
-  public static void begin(List<Path> networks, Predicate<Path> isComplete, Consumer<String> notices) {
-    List<Path> others =
-        networks.stream().filter(network -> ExperimentDirectory.isInitialised(network) && !NetworkReleases.hasTodaysMethod(network))
-            .toList();
-    boolean reused = others.size() == networks.size() && NetworkReleases.haveOneKnownRelease(others)
-        && others.stream().allMatch(isComplete);
+  public static <T> void begin(List<T> parts, Function<T, Path> directory, Predicate<T> isComplete, Consumer<String> notices) {
+    List<Path> others = parts.stream().map(directory)
+        .filter(network -> ExperimentDirectory.isInitialised(network) && !NetworkReleases.hasTodaysMethod(network)).toList();
+    boolean reused = others.size() == parts.size() && NetworkReleases.haveOneKnownRelease(others) && parts.stream().allMatch(isComplete);
     if (!others.isEmpty() && !reused) {
       others.forEach(network -> Directories.create(next(network)));
       notices.accept(

@@ -10,8 +10,6 @@ import io.entrain.training.TrainingForecast;
 import io.entrain.training.TrainingListener;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 
@@ -65,9 +63,9 @@ public final class Sweep {
     this.folder = folder;
     this.options = options;
     this.listener = listener;
-    Map<Path, SweptNetwork> stored = new TreeMap<>();
-    combinations.stream().map(folder::network).forEach(network -> stored.put(network.directory(), network));
-    Refits.begin(List.copyOf(stored.keySet()), path -> stored.get(path).isComplete(options.loops(), options.trials()), listener::notice);
+    Refits.begin(
+        combinations.stream().map(folder::network).toList(), SweptNetwork::directory,
+        network -> network.isComplete(options.loops(), options.trials()), listener::notice);
     networks = combinations.stream().map(folder::network).toList();
     networks.forEach(network -> network.requireAtMost(options.loops()));
     allMemory = Math.toIntExact(Runtime.getRuntime().maxMemory() >> 20);

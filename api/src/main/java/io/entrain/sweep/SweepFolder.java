@@ -87,7 +87,7 @@ public final class SweepFolder {
     if (!Files.exists(file)) {
       return;
     }
-    Map<String, String> stored = EarlierParameters.ofSweep(read(file), SOURCES, common.values().get(SOURCES));
+    Map<String, String> stored = EarlierParameters.ofSweep(read(file), SOURCES, Objects.requireNonNull(common.values().get(SOURCES)));
     List<String> differences = new ParameterSnapshot(stored).differences(parameters);
     if (!differences.isEmpty() && hasNetworks()) {
       throw new ConfigException(

@@ -47,12 +47,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,9 +182,9 @@ public final class CrossValidationJob {
       }
     }
     plan.write(directory);
-    Map<Path, Fit> stored = plan.fits(directory).stream().collect(Collectors.toMap(Fit::directory, fit -> fit, (a, _) -> a, TreeMap::new));
+    List<Fit> stored = plan.fits(directory);
     Refits.begin(
-        List.copyOf(stored.keySet()), path -> FoldOutcome.stored(stored.get(path), plan.spec().loops()).isPresent(),
+        stored, Fit::directory, fit -> FoldOutcome.stored(fit, plan.spec().loops()).isPresent(),
         notice -> reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, notice));
     reporter.report(
         new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
@@ -195,7 +193,7 @@ public final class CrossValidationJob {
       return complete(plan);
     } catch (ConfigException e) {
       if (plan.trainedFits(directory).isEmpty()) { // otherwise a wrong option would be kept when the user leaves it out
-        plan.fits(directory).stream().map(Fit::directory).filter(fit -> !stored.containsKey(fit)).forEach(Directories::remove);
+        plan.fits(directory).stream().filter(refit -> !stored.contains(refit)).map(Fit::directory).forEach(Directories::remove);
         earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
       }
       throw e;
