@@ -49,7 +49,6 @@ final class PooledRecording {
   private final List<ConvertedSession> used;
   private final List<Content> contents;
   private final ConversionSettings settings;
-  private final boolean oneSource;
   private final List<TaskKey> keys;
 
   /** The key in the whole recording of each task of a session. */
@@ -61,7 +60,6 @@ final class PooledRecording {
   /** {@code oneSource}: whether a column has told the sessions apart. Their units then keep their ids, if these are unique. */
   PooledRecording(List<ConvertedSession> sessions, ConversionSettings settings, boolean oneSource) {
     this.settings = settings;
-    this.oneSource = oneSource;
     used = sessions.stream().filter(session -> session.content().isPresent()).toList();
     contents = used.stream().map(session -> session.content().orElseThrow()).toList();
     Set<TaskKey> sorted = new TreeSet<>(TaskKey::compare);
