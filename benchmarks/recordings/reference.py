@@ -33,21 +33,33 @@ class Trials:
         with h5py.File(converted) as file:
             self.conditions, rows, units = file["rates"].shape
             self.duration_ms = 1000 * float(file.attrs["bin_s"]) * rows
-            self.condition, self.fold = file["trials/task"][:], file["trials/fold"][:] + 1
-            if "spikes" in file:
-                trial = np.repeat(np.arange(len(self.fold)), np.diff(file["trials/offsets"][:]).astype(int))
-                bins = (file["spikes/network/timestamps"][:] - file["trials/start"][:][trial]) / SPIKE_BIN_MS + ROUNDING
-                self.counts = np.zeros((len(self.fold), round(self.duration_ms / SPIKE_BIN_MS), units), np.float32)
-                np.add.at(self.counts, (trial, bins.astype(int).clip(0, self.counts.shape[1] - 1), file["spikes/network/node_ids"][:]), 1)
-            else:
-                rates = file.get("trials/fine_rates", file["trials/rates"])[:]
-                self.counts = np.nan_to_num(rates) * self.duration_ms / rates.shape[1] / 1000
-            self.observed = np.ones((len(self.fold), units), bool)
-            if "trials/observed_ms" in file:
-                self.observed = np.diff(file["trials/observed_ms"][:])[:, :, 0] > self.duration_ms - 1
+            sessions = [file[f"sessions/{k + 1}"] for k in range(len(file["sessions"]))] if "sessions" in file else [file]
+            self.condition = np.concatenate([session["trials/task"][:] for session in sessions])
+            self.fold = np.concatenate([session["trials/fold"][:] for session in sessions]) + 1
+            parts = [self.of_session(session, units) for session in sessions]
+        self.counts = np.concatenate([counts for counts, _ in parts])
+        self.observed = np.concatenate([observed for _, observed in parts])
         self.counts *= self.observed[:, None]
         self.bin_ms = self.duration_ms / self.counts.shape[1]
         self.centres_ms = (np.arange(self.counts.shape[1]) + 0.5) * self.bin_ms
+
+    def of_session(self, session: h5py.Group, units: int) -> tuple[NDArray[np.float32], NDArray[np.bool_]]:
+        """The counts of all units in the trials of one session, and whether they were observed."""
+        trials = len(session["trials/task"])
+        own = session["neuron_index"][:] if "neuron_index" in session else np.arange(units)
+        if "spikes" in session:
+            trial = np.repeat(np.arange(trials), np.diff(session["trials/offsets"][:]).astype(int))
+            bins = (session["spikes/network/timestamps"][:] - session["trials/start"][:][trial]) / SPIKE_BIN_MS + ROUNDING
+            counts = np.zeros((trials, round(self.duration_ms / SPIKE_BIN_MS), units), np.float32)
+            np.add.at(counts, (trial, bins.astype(int).clip(0, counts.shape[1] - 1), own[session["spikes/network/node_ids"][:]]), 1)
+        else:
+            rates = session.get("trials/fine_rates", session["trials/rates"])[:]
+            counts = np.zeros((trials, rates.shape[1], units), np.float32)
+            counts[:, :, own] = np.nan_to_num(rates) * self.duration_ms / rates.shape[1] / 1000
+        observed = np.zeros((trials, units), bool)
+        partly = "trials/observed_ms" in session
+        observed[:, own] = np.diff(session["trials/observed_ms"][:])[:, :, 0] > self.duration_ms - 1 if partly else True
+        return counts, observed
 
     def rebinning(self, bin_ms: float) -> Array:
         """The matrix that sums the counts in wider bins."""
