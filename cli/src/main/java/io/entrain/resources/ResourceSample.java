@@ -46,18 +46,14 @@ public record ResourceSample(
         gpus.stream().flatMapToDouble(gpu -> gpu.celsius().stream()).max());
   }
 
-  /** One line for users and scripts, which expect this format. */
+  /** One line for users. */
   public String text() {
     Runtime runtime = Runtime.getRuntime();
-    return String.format(
-        Locale.ROOT, "resources: %.2f of %d cores, heap %.2f of %.2f GiB, machine %.2f of %.2f GiB used", cores, processors,
-        gib(runtime.totalMemory() - runtime.freeMemory()), gib(runtime.maxMemory()), gib(machineMemory), gib(installedMemory));
-  }
-
-  /** One line with what {@link #text} lacks. */
-  public String details() {
-    StringBuilder text = new StringBuilder();
-    text.append(String.format(Locale.ROOT, "memory %.2f GiB, all programs %.2f cores", gib(memory), machineCores));
+    StringBuilder text = new StringBuilder(
+        String.format(
+            Locale.ROOT, "resources: %.2f of %d cores, memory %.2f GiB, heap %.2f of %.2f GiB; all programs %.2f cores, %.2f of %.2f GiB",
+            cores, processors, gib(memory), gib(runtime.totalMemory() - runtime.freeMemory()), gib(runtime.maxMemory()), machineCores,
+            gib(machineMemory), gib(installedMemory)));
     watts.ifPresent(power -> text.append(String.format(Locale.ROOT, ", processors %.1f W", power)));
     for (int i = 0; i < gpus.size(); i++) {
       Gpu gpu = gpus.get(i);

@@ -42,13 +42,13 @@ final class ResourceFileTest {
     ResourceSample read = ResourceFile.read(folder).getFirst().sample();
     assertThat(read.watts()).hasValue(60);
     assertThat(read.gpus()).containsExactly(new ResourceSample.Gpu(1, 4 * GIB, OptionalDouble.of(200), OptionalDouble.of(61)));
-    assertThat(two.details()).endsWith("processors 60.0 W, GPU 0: 50%, 2.00 GiB, 100.0 W, 50 °C, GPU 1: 50%, 2.00 GiB, 100.0 W, 61 °C");
+    assertThat(two.text()).endsWith("processors 60.0 W, GPU 0: 50%, 2.00 GiB, 100.0 W, 50 °C, GPU 1: 50%, 2.00 GiB, 100.0 W, 61 °C");
   }
 
   @Test
-  void shouldPrintTheLineThatScriptsExpect() {
+  void shouldPrintTheUseOfTheProcessAndOfTheMachine() {
     assertThat(PLAIN.text())
-        .matches("resources: [0-9.]+ of \\d+ cores, heap [0-9.]+ of [0-9.]+ GiB, machine [0-9.]+ of [0-9.]+ GiB used");
+        .matches("resources: 1.50 of 4 cores, memory 1.00 GiB, heap [0-9.]+ of [0-9.]+ GiB; all programs 2.25 cores, 3.00 of 8.00 GiB");
   }
 
   @Test

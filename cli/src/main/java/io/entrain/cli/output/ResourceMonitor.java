@@ -61,7 +61,6 @@ public final class ResourceMonitor implements AutoCloseable {
   private void measure() {
     ResourceSample sample = Objects.requireNonNull(meter).measure();
     screen.line(sample.text());
-    screen.notice(sample.details());
     if (writable) {
       try {
         file.append(Instant.now(), (System.nanoTime() - start) * 1e-9, sample);
