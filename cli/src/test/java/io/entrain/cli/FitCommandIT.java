@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class FitCommandIT {
-  private static final Pattern SUMMARY = Pattern.compile("The network explains (-?\\d+) % of .* in trials that it has not learned");
+  private static final Pattern SUMMARY = Pattern.compile("Held-out trials \\(.*\\R  Network +(-?[\\d.]+) ");
 
   @TempDir
   Path temporary;
@@ -44,10 +44,10 @@ class FitCommandIT {
     assertThat(run.code()).as(run.err()).isZero();
     Matcher summary = SUMMARY.matcher(run.out());
     assertThat(summary.find()).as(run.out()).isTrue();
-    assertThat(Integer.parseInt(summary.group(1))).isBetween(65, 110);
+    assertThat(Double.parseDouble(summary.group(1))).isBetween(65.0, 110.0);
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed")
-        .containsPattern("Network minus denoised baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points .*\\RThe network explains");
+        .containsPattern("Network minus denoised baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points .*\\R\\RHeld-out trials");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
@@ -187,7 +187,7 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "The network explains", "the denoised baseline explains").doesNotContain("NaN")
+        .contains("held out (4)", "Held-out trials (4, fold 1)", "the denoised baseline explains").doesNotContain("NaN")
         .contains("calcium imaging", "assumed firing rate");
     Path network = temporary.resolve("network");
     CommandRun.succeed("perturb", network, "--silence=1", "-n", 2, "--no-plot");

@@ -210,8 +210,8 @@ class ProvenanceIT {
   void shouldNotCallTrialsHeldOutIfThatCannotBeKnown() throws IOException {
     Files.delete(network.resolve("provenance.json"));
     assertThat(CommandRun.succeed("fit", network, recording, LOOPS))
-        .contains("note: it is not known whether the network has learned the trials of fold 1", "in fold 1, which it may have learned")
-        .doesNotContain("that it has not learned", "held out (", "HELD-OUT");
+        .contains("note: it is not known whether the network has learned the trials of fold 1", "Trials that may be learned (")
+        .doesNotContain("Held-out trials", "held out (", "HELD-OUT");
     assertThat(network.resolve("comparison-variance.csv")).content().contains("fold 1 trials").doesNotContain("held out");
   }
 

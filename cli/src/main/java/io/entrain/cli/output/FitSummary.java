@@ -102,15 +102,10 @@ final class FitSummary {
           "These " + score.trialCount()
               + " trials contain too little signal to judge the network: record more trials, or convert with fewer --folds.");
     } else if (score.hasReportedScore()) {
-      String which = heldOut ? " in trials that it has not learned" : " in " + score.trials() + ", which it may have learned";
       CompareOutput.printDifference(score, screen);
-      screen.detail(
-          String.format(
-              Locale.ROOT, "The network explains %.0f %% of the explainable variance of the recorded responses%s.",
-              100 * score.explained().value(), which));
       String trials = heldOut
           ? "Held-out trials (%d, fold %d)".formatted(score.trialCount(), heldOutFold)
-          : "Recorded trials (%d)".formatted(score.trialCount());
+          : "Trials that may be learned (%d, %s)".formatted(score.trialCount(), score.trials());
       TextTable table = new TextTable(trials, "noise-corrected R\u00b2 \u00b1 s.e. over neurons and tasks");
       Share explained = score.explained();
       table.add("  Network", CompareOutput.percent(explained.isKnown() ? explained : new Share(explained.value(), Double.NaN)));
@@ -135,13 +130,11 @@ final class FitSummary {
     } else if (score.isPresent() && failedFit) {
       screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {
-      screen.line(
+      screen.text(
           String.format(
-              Locale.ROOT, "  The weights predict single-trial residuals: r = %.3f (shuffle control %.3f).", score.get().network(),
-              score.get().chance()));
-      screen.line(String.format(Locale.ROOT, "  Shared factors without any connection reach r = %.3f.", score.get().factors()));
-      screen.line("  Shared input from unrecorded neurons can also produce this result.");
-      screen.text("  " + score.get().rule());
+              Locale.ROOT, "  The weights predict single-trial residuals: r = %.3f (shuffle control %.3f, factor control %.3f). "
+                  + "Shared input from unrecorded neurons can also produce this result. %s",
+              score.get().network(), score.get().chance(), score.get().factors(), score.get().rule()));
     }
   }
 
