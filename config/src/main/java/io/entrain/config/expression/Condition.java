@@ -20,6 +20,9 @@ import java.util.regex.Pattern;
  * {@code '3.1'} and {@code '3.10'} differ. A cell that is not a number differs from every number, and is neither below nor above it. A
  * column of truth values is a condition by itself, as in {@code not correct}; {@code true}, {@code yes} and 1 are the same in all letter
  * cases, and so are {@code false}, {@code no} and 0. A minus sign negates a number or a column; there is no other arithmetic.
+ *
+ * <p>No library reads this syntax: JEXL takes {@code not area == 'M1'} for {@code (not area) == 'M1'}, and Spring's expressions, EvalEx and
+ * JSqlParser refuse it.
  */
 public final class Condition {
   /**
