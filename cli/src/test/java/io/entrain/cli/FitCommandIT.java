@@ -103,6 +103,8 @@ class FitCommandIT {
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
     assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
+    assertThat(CommandRun.of("perturb", network, "--silence", "10%", "--from=-900ms", "--to=-600ms").err())
+        .contains("ends before the recorded trials begin, -500 ms after");
   }
 
   private void assertRefusesAnotherRecording(Path network) throws IOException {

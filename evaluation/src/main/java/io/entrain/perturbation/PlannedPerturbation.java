@@ -79,6 +79,9 @@ record PlannedPerturbation(
     }
     int first = choice.fromMs() == null ? 1 : stepsUntil(choice.fromMs(), time, 0) + 1;
     int last = choice.toMs() == null ? time.steps() : stepsUntil(choice.toMs(), time, 1);
+    if (first == last + 1 && first > 1 && last < time.steps()) {
+      throw new ConfigException("%s: is shorter than a time step of %s ms".formatted(choice, ValueText.plain(time.dtMs())));
+    }
     if (first < 1 || last > time.steps() || first > last) {
       String window = trials.map(
           known -> "; the recorded trials last from %s to %s ms after %s"
@@ -87,6 +90,11 @@ record PlannedPerturbation(
       throw new ConfigException(
           "%s: must be between %s and %s ms after the end of the stimulus%s"
               .formatted(choice, -time.stimOffMs(), time.trainDurationMs(), window));
+    }
+    if (trials.isPresent() && last <= time.stimOffStep()) {
+      throw new ConfigException(
+          "%s: ends before the recorded trials begin, %s ms after %s, so its effect cannot be measured; end it later with --to"
+              .formatted(choice, ValueText.plain(trials.get().startMs()), trials.get().event()));
     }
     if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= units.count() && last == time.steps()) {
       throw new ConfigException(

@@ -180,6 +180,8 @@ class PerturbationRunnerTest {
     new SmallExperiment(directory, "").init();
     assertThatThrownBy(() -> test(new Change.Silence("10%"), 100.0, 300.0, pairs(2, 1))).isInstanceOf(ConfigException.class)
         .hasMessage("silence 10% from 100 ms to 300 ms: must be between -40.0 and 200.0 ms after the end of the stimulus");
+    assertThatThrownBy(() -> test(new Change.Silence("10%"), 100.0, 100.001, pairs(2, 1)))
+        .hasMessageContaining("is shorter than a time step");
   }
 
   @Test
