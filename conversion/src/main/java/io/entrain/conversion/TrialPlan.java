@@ -162,9 +162,9 @@ record TrialPlan(
         .orElse(Double.NaN);
     double bins = Math.floor((shortest - fromS) / binWidthS + 1e-6);
     if (!(bins >= 1)) {
+      String early = "some trials end before the event, or right after it, within one --bin of " + AttributeTable.cell(binWidthS) + " s";
       throw new ConfigException(
-          "--window: must be given, such as -1s:2s, because "
-              + (Double.isNaN(shortest) ? "the end of the trials is not known" : "some trials end before the event, or right after it"));
+          "--window: must be given, such as -1s:2s, because " + (Double.isNaN(shortest) ? "the end of the trials is not known" : early));
     }
     return new Window(fromS, fromS + bins * binWidthS);
   }

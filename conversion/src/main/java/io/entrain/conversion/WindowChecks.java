@@ -60,7 +60,8 @@ record WindowChecks(Recording recording, String event, double[] zeroS, Window wi
     } else if (most - least < LEAST_DISTANCE * (window.toS() - window.fromS()) * (zeroS.length - 1)) {
       throw new ConfigException(
           "--align " + event + ": lies between " + AttributeTable.cell(least) + " s and " + AttributeTable.cell(most) + " s in all "
-              + zeroS.length + " trials, so that all would have the same spikes; are its times in s? --time-unit or a name such as " + event
+              + zeroS.length + " trials, so that all would have the same spikes in windows of "
+              + AttributeTable.cell(window.toS() - window.fromS()) + " s; are its times in s? --time-unit or a name such as " + event
               + "_ms says otherwise");
     }
   }
