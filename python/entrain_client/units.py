@@ -98,6 +98,8 @@ def _require_indices(name: str, numbers: np.ndarray, column: object, ids: np.nda
         raise EntrainError(f"{name}: the column neuron counts from 1 in some tables, and from 0 in others; {remedy}")
     if numbers.ndim != 1 or numbers.size > 0 and numbers.dtype.kind not in "iu":
         raise EntrainError(f"{name}: must be a filter expression, a Boolean mask or integers; for other values, {remedy}")
+    if len(numbers) == len(ids) > 2 and _are_among(numbers, (0, 1)):
+        raise EntrainError(f"{name}: has a 0 or 1 for each neuron, but is no Boolean mask; compare it with 1, or give by_index(...)")
     if _are_among(numbers, range(len(ids))) and _are_among(numbers, ids) and not _are_among(numbers, ids[numbers.astype(int)]):
         raise EntrainError(
             f"{name}: the numbers {_listed(numbers)} are ids, and also the indices of the units {_listed(ids[numbers])}; {remedy}")

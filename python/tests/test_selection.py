@@ -50,6 +50,11 @@ class SelectionTest(unittest.TestCase):
                 selected(numbers)
             self.assertEqual(selected(entrain.by_index(numbers)), [3, 5])
 
+    def test_refuses_a_mask_of_zeros_and_ones(self) -> None:
+        for mask in ([0, 0, 0, 1, 1, 0], pd.Series([0, 0, 0, 1, 1, 0]), np.ones(6, np.uint8)):
+            with self.assertRaisesRegex(entrain.EntrainError, "is no Boolean mask"):
+                selected(mask)
+
     def test_refuses_indices_that_the_network_lacks(self) -> None:
         for numbers in ([20, 7], [-1], entrain.by_index(6)):
             with self.assertRaisesRegex(entrain.EntrainError, "must be 0 to 5"):
