@@ -94,6 +94,17 @@ class ConvertCommandIT {
   }
 
   @Test
+  void shouldNotConvertAConvertedRecording() throws IOException {
+    assertThat(convert().code()).isZero();
+    Path first = temporary.resolve("r.h5");
+    Path second = Files.copy(first, temporary.resolve("day2.h5"));
+    CommandRun pooled = CommandRun.of("convert", first, second);
+    assertThat(pooled.code()).isEqualTo(2);
+    assertThat(pooled.err()).contains("r.h5: is converted already");
+    assertThat(second).hasSameBinaryContentAs(first);
+  }
+
+  @Test
   void shouldWriteNothingInADryRun() {
     CommandRun run = convert("--dry-run", "--keep-units", "quality == 'good' && rate > 1");
     assertThat(run.out()).contains("units: 6 of 8 are used", "2 dropped, not quality == 'good' && rate > 1: 7, 20", "nothing was written");

@@ -57,13 +57,16 @@ public record ConvertSources(List<Path> paths, boolean simultaneous, boolean blo
       RecordingFormat _ = RecordingFormat.of(path);
       if (!datasets.computeIfAbsent(path.toAbsolutePath().normalize(), _ -> new HashSet<>()).add(file.values().dataset())) {
         throw new ConfigException(path + ": is given twice; each source must have other units or other trials");
-      } else if (!isSingle() && ConvertedRecording.session(path).isPresent()) {
-        throw new ConfigException(path + ": is converted already; give the recordings themselves");
       }
     });
     if (target != null) {
       OutputCheck.PLAIN.reading(datasets.keySet()).advising("name a new file as the last argument, such as study.h5")
           .require(target, ResultFiles.RECORDING);
+    }
+    for (SourceFile file : files) {
+      if (ConvertedRecording.session(file.path()).isPresent()) {
+        throw new ConfigException(file.path() + ": is converted already; give the recordings themselves");
+      }
     }
   }
 }
