@@ -105,6 +105,12 @@ class ConvertCommandIT {
   }
 
   @Test
+  void shouldKeepTheOptionsBeforeARepeatedList() {
+    assertThat(convert("--by", "side", "--keep-units", "id < 5", "--by", "correct", "--dry-run").out())
+        .contains("side=left", "correct=", "not id < 5", "from 0 s to 0.8 s");
+  }
+
+  @Test
   void shouldWriteNothingInADryRun() {
     CommandRun run = convert("--dry-run", "--keep-units", "quality == 'good' && rate > 1");
     assertThat(run.out()).contains("units: 6 of 8 are used", "2 dropped, not quality == 'good' && rate > 1: 7, 20", "nothing was written");
