@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads perturbations from a table with a row for each. Columns are named as the options: {@code silence}, {@code drive}, {@code cut},
@@ -48,6 +49,20 @@ public final class PerturbationFile {
     return choice.isNamedByUser() ? choice.name() : choice.fileName() + " " + PerturbationNames.identity(choice);
   }
 
+  /** Without its column, a time is that of the whole trial. So another column, such as {@code start}, may have been meant. */
+  private static void requireKnownTimes(AttributeTable table) {
+    if (table.has("from") && table.has("to")) {
+      return;
+    }
+    for (String column : table.without("_").columns()) {
+      if (Stream.concat(Change.KINDS.stream(), Stream.of("name", "from", "to")).noneMatch(column::equalsIgnoreCase)) {
+        throw new ConfigException(
+            "the column %s is not read; call the columns of times from and to, or add these with empty cells for the whole trial"
+                .formatted(column));
+      }
+    }
+  }
+
   private static PerturbationChoice choice(
       AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials, TimeOrigin origin) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
@@ -55,6 +70,9 @@ public final class PerturbationFile {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
     }
     Change change = Change.parse(given.getFirst(), changes.text(given.getFirst(), row));
+    if (change instanceof Change.Silence || change instanceof Change.Drive) {
+      requireKnownTimes(table);
+    }
     String from = table.textOr("from", row, "");
     String to = table.textOr("to", row, "");
     return PerturbationChoice.of(

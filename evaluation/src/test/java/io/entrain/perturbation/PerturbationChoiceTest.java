@@ -124,6 +124,17 @@ class PerturbationChoiceTest {
   }
 
   @Test
+  void shouldAcceptOtherColumnsOnlyIfTheyCannotBeTheTimes() throws IOException {
+    Path misnamed = Files.writeString(folder.resolve("misnamed.csv"), "silence,start,to\n50%,100ms,200ms\n");
+    assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS, TimeOrigin.STIMULUS_END))
+        .hasMessageContaining("the column start is not read");
+    for (String text : List.of("silence,from,to,comment\n50%,,,all\n", ",Silence\n0,50%\n")) {
+      assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS, TimeOrigin.STIMULUS_END))
+          .containsExactly(new PerturbationChoice("", new Change.Silence("50%"), null, null));
+    }
+  }
+
+  @Test
   void shouldNameTheRowThatIsWrong() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence,cut\n50%,\n10%,from.neuron == 1\n");
     assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).isInstanceOf(ConfigException.class)
