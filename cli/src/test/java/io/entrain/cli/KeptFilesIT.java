@@ -267,6 +267,9 @@ class KeptFilesIT {
     run(folder, "perturb @fit -n 2 --no-plot --perturbations @scan.csv");
     Files.writeString(folder.resolve("scan.csv"), "name,silence\nfirst,3\n");
     assertThat(new Request("", "perturb @fit --perturbations @scan.csv").runIn(folder).err()).contains("name first", "silence 1");
+    Files.writeString(folder.resolve("scan.csv"), "name,silence\nALM,3\nALM-neurons,4\n");
+    assertThat(new Request("", "perturb @fit --perturbations @scan.csv").runIn(folder).err()).contains("name ALM-neurons", "silence 3");
+    assertThat(perturbations()).doesNotContain("ALM");
   }
 
   @Test

@@ -4,11 +4,14 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
+import io.entrain.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
 public final class PerturbationNames {
   private static final Pattern SIGNS = Pattern.compile("-(plus|minus)(?=-|$)");
   private static final Pattern QUOTED_OR_SPACE = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\s+");
+  private static final Set<String> ENDINGS = ResultFiles.endingsOfPerturbation();
 
   private final List<Path> directories;
   private final List<String> storedNames;
@@ -68,11 +72,18 @@ public final class PerturbationNames {
     return SIGNS.matcher(name).replaceAll("");
   }
 
-  /** The perturbations that have this name, in the directories or earlier in the request. */
+  /** Whether files of two perturbations can have the same name, as those of {@code ALM} and {@code ALM-neurons} do. */
+  private static boolean collide(String one, String other) {
+    int common = Math.min(one.length(), other.length());
+    return one.regionMatches(true, 0, other, 0, common)
+        && ENDINGS.contains((one.substring(common) + other.substring(common)).toLowerCase(Locale.ROOT));
+  }
+
+  /** The perturbations whose files have this name, in the directories or earlier in the request. */
   private Stream<PerturbationChoice> owners(String name) {
-    Stream<PerturbationChoice> stored = storedNames.stream().filter(name::equalsIgnoreCase)
+    Stream<PerturbationChoice> stored = storedNames.stream().filter(each -> collide(each, name))
         .flatMap(each -> directories.stream().flatMap(directory -> stored(directory, each).stream()));
-    return Stream.concat(stored, named.stream().filter(other -> other.name().equalsIgnoreCase(name)));
+    return Stream.concat(stored, named.stream().filter(other -> collide(other.name(), name)));
   }
 
   /** Empty for a damaged result or another kind of file, about which the check of the outputs decides. */

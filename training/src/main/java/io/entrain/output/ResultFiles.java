@@ -7,6 +7,8 @@ import static io.entrain.output.FileKind.npz;
 import static io.entrain.output.FileKind.table;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -112,6 +114,14 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
         .figureWithTable(name, "task,from_ms,to_ms").figureWithTable(name + "-recovery", "bin_start_ms,bin_end_ms,recovery")
         .figures(name + "-effects").tableOfFigure(name + "-areas", "task,bin_start_ms")
         .tableOfFigure(name + "-neurons", "task,neuron,bin_start_ms").tableOfFigure(name + "-tasks", "task,other_task");
+  }
+
+  /** What the names of the files of a perturbation add to its own name, without their extensions. */
+  public static Set<String> endingsOfPerturbation() {
+    ResultFiles all = perturbation("");
+    Stream<String> files = Stream.of(all.files, all.tablesOfFigures, perturbationOfFolds("").files).flatMap(List::stream)
+        .map(file -> file.name().substring(0, file.name().lastIndexOf('.')));
+    return Stream.concat(files, all.figures.stream()).collect(Collectors.toSet());
   }
 
   /** The table of a perturbation of all fits of a cross-validation. */
