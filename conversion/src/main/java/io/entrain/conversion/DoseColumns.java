@@ -1,23 +1,22 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.recording.Dose;
 import io.entrain.recording.Dose.Direction;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * Reads the optional columns {@code direction} and {@code intensity} of a table of stimulations, in which an empty cell means unknown.
- * Tables may have further columns of any name, so one with other contents is left out with a warning, and not refused.
  */
 final class DoseColumns {
   private static final String DIRECTION = "direction";
@@ -31,16 +30,16 @@ final class DoseColumns {
   private static final Pattern MAY_BE_THOUSANDS = Pattern.compile("\\+?[1-9]\\d{0,2},\\d{3}(\\D.*)?");
 
   private final AttributeTable table;
-  private final Consumer<String> warnings;
+  private final Path file;
 
-  private DoseColumns(AttributeTable table, Consumer<String> warnings) {
+  private DoseColumns(AttributeTable table, Path file) {
     this.table = table;
-    this.warnings = warnings;
+    this.file = file;
   }
 
   /** The dose of each row. */
-  static List<Dose> read(AttributeTable table, Consumer<String> warnings) {
-    DoseColumns columns = new DoseColumns(table, warnings);
+  static List<Dose> read(AttributeTable table, Path file) {
+    DoseColumns columns = new DoseColumns(table, file);
     List<Optional<Direction>> directions = columns.directions();
     List<OptionalDouble> intensities = columns.intensities();
     return IntStream.range(0, table.rows()).mapToObj(row -> new Dose(directions.get(row), intensities.get(row))).toList();
@@ -57,7 +56,7 @@ final class DoseColumns {
       } else if (INHIBITING.matcher(word).matches()) {
         directions.add(Optional.of(Direction.INHIBIT));
       } else {
-        return leaveOut(DIRECTION, row, "must be excite or inhibit, for what the light does to its units directly", Optional.empty());
+        throw refusal(DIRECTION, row, "must be excite or inhibit, for what the light does to its units directly");
       }
     }
     return directions;
@@ -75,11 +74,11 @@ final class DoseColumns {
       Matcher parts = NUMBER_AND_UNIT.matcher(MAY_BE_THOUSANDS.matcher(text).matches() ? text : text.replace(',', '.'));
       double intensity = parts.matches() ? Double.parseDouble(parts.group(1)) : Double.NaN;
       if (!Double.isFinite(intensity) || intensity == 0) {
-        return leaveOut(INTENSITY, row, "must be a number above 0, such as 0.5 or 0.5 mW", OptionalDouble.empty());
+        throw refusal(INTENSITY, row, "must be a number above 0, such as 0.5 or 0.5 mW");
       }
       String unit = parts.group(2) == null ? "" : parts.group(2);
       if (firstUnit != null && !unit.equals(firstUnit)) {
-        return leaveOut(INTENSITY, row, "must have the same unit in all rows", OptionalDouble.empty());
+        throw refusal(INTENSITY, row, "must have the same unit in all rows");
       }
       firstUnit = unit;
       intensities.add(OptionalDouble.of(intensity));
@@ -93,9 +92,9 @@ final class DoseColumns {
     return AttributeTable.isMissing(text) ? "" : text;
   }
 
-  private <T> List<T> leaveOut(String column, int row, String rule, T unknown) {
-    warnings.accept(
-        "row %d: %s %s: %s; this column is not used".formatted(row + 1, column, SafeText.printableWords(cell(column, row)), rule));
-    return Collections.nCopies(table.rows(), unknown);
+  private ConfigException refusal(String column, int row, String rule) {
+    return new ConfigException(
+        "%s: row %d: %s %s: %s; correct it, or rename the column if it means something else"
+            .formatted(file, row + 1, column, SafeText.printableWords(cell(column, row)), rule));
   }
 }

@@ -11,7 +11,6 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -33,10 +32,9 @@ public record StimulatedTrials(String name, String trials, String units, String 
   /**
    * Reads a table with a row for each stimulation.
    *
-   * @param warnings is told of an optional column that cannot be used
-   * @throws ConfigException if a column, a cell or all rows are missing, or if a name is there twice
+   * @throws ConfigException if a column, a cell or all rows are missing, if a dose cannot be read, or if a name is there twice
    */
-  public static List<StimulatedTrials> read(Path file, Consumer<String> warnings) {
+  public static List<StimulatedTrials> read(Path file) {
     AttributeTable table = AttributeCsv.readTexts(file);
     for (String column : COLUMNS) {
       if (!table.has(column)) {
@@ -46,7 +44,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
     if (table.rows() == 0) {
       throw new ConfigException(file + ": must have a row for each stimulation, but has none");
     }
-    List<Dose> doses = DoseColumns.read(table, problem -> warnings.accept(file + ": " + problem));
+    List<Dose> doses = DoseColumns.read(table, file);
     List<StimulatedTrials> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (int row = 0; row < table.rows(); row++) {

@@ -17,7 +17,6 @@ import io.entrain.session.Trials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -31,8 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StimulatedTrialsTest {
   private static final StimulatedTrials LIGHT = new StimulatedTrials("light", "laser == 1", "type == 'inh'", "cue+100ms", "cue+300ms");
-
-  private final List<String> warnings = new ArrayList<>();
 
   @TempDir
   Path directory;
@@ -116,14 +113,14 @@ class StimulatedTrialsTest {
   @Test
   void shouldNotReadAListOfUnitsAsANumberWithADecimalComma() throws IOException {
     Path file = Files.writeString(directory.resolve("s.csv"), "name,trials,units,from,to\nlight,laser == 1,\"0,1\",cue,800ms\n");
-    assertThat(StimulatedTrials.read(file, warnings::add).getFirst().units()).isEqualTo("0,1");
+    assertThat(StimulatedTrials.read(file).getFirst().units()).isEqualTo("0,1");
   }
 
   @Test
   void shouldReadATable() throws IOException {
     Path file =
         Files.writeString(directory.resolve("s.csv"), "name,trials,units,from,to\nlight,laser == 1,type == 'inh',cue+100ms,cue+300ms\n");
-    assertThat(StimulatedTrials.read(file, warnings::add)).containsExactly(LIGHT);
+    assertThat(StimulatedTrials.read(file)).containsExactly(LIGHT);
   }
 
   @ParameterizedTest
@@ -133,13 +130,13 @@ class StimulatedTrialsTest {
         "name,trials,units,from,to;a,x,y,1,|row 1: to is missing", "name,trials,units,from,to;a,x,y,1,2;a,x,y,1,2|there are two"})
   void shouldRefuseATableWithoutAllCells(String lines, String reason) throws IOException {
     Path file = Files.writeString(directory.resolve("s.csv"), lines.replace(';', '\n') + "\n");
-    assertThatThrownBy(() -> StimulatedTrials.read(file, warnings::add)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
+    assertThatThrownBy(() -> StimulatedTrials.read(file)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
   }
 
   /** Reads a table with two rows, and one further column. */
   private List<Dose> doses(String column, String first, String second) throws IOException {
     String text = "name;trials;units;from;to;%s\na;x;y;1;2;%s\nb;x;y;1;2;%s\n".formatted(column, first, second);
-    return StimulatedTrials.read(Files.writeString(directory.resolve("s.csv"), text), warnings::add).stream().map(StimulatedTrials::dose)
+    return StimulatedTrials.read(Files.writeString(directory.resolve("s.csv"), text)).stream().map(StimulatedTrials::dose)
         .toList();
   }
 
@@ -147,14 +144,12 @@ class StimulatedTrialsTest {
   @CsvSource({"excite,inhibit,1,-1", "Activation,' Silencing',1,-1", "inhibiting,'',-1,0", "NaN,excites,0,1"})
   void shouldReadDirections(String first, String second, int firstSign, int secondSign) throws IOException {
     assertThat(doses("Direction", first, second)).extracting(Dose::sign).containsExactly(firstSign, secondSign);
-    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {"0.5|2", "0.5 mW|2mW", "0,5|2,0", "0,500|2e0", ".5 mW/mm^2|+2 mW/mm^2", "0.5 %|2%"})
   void shouldReadIntensities(String first, String second) throws IOException {
     assertThat(doses("intensity", first, second)).extracting(dose -> dose.intensity().orElseThrow()).containsExactly(0.5, 2.0);
-    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
@@ -164,9 +159,9 @@ class StimulatedTrialsTest {
         "intensity|1|high|must be a number above 0", "intensity|1|0|must be a number above 0", "intensity|1|-2|must be a number above 0",
         "intensity|1|1,500|must be a number above 0", "intensity|1|1e999|must be a number above 0",
         "intensity|500 uW|1 mW|must have the same unit"})
-  void shouldWarnOfAColumnWithOtherContentsAndLeaveItOut(String column, String first, String second, String rule) throws IOException {
-    assertThat(doses(column, first, second)).containsOnly(Dose.UNKNOWN);
-    assertThat(warnings).singleElement().asString().contains("s.csv: row 2: " + column + " " + second + ": " + rule, "is not used");
+  void shouldRefuseAColumnWithOtherContents(String column, String first, String second, String rule) {
+    assertThatThrownBy(() -> doses(column, first, second)).isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("s.csv: row 2: " + column + " " + second + ": " + rule, "rename the column");
   }
 
   @Test

@@ -89,9 +89,7 @@ public final class ConvertJob {
   }
 
   private static Result run(Request request, Reporter reporter) {
-    List<StimulatedTrials> stimulations = request.stimulations() == null
-        ? List.of()
-        : StimulatedTrials.read(request.stimulations(), message -> reporter.warn(Warning.Kind.RECORDING, message));
+    List<StimulatedTrials> stimulations = request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations());
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
         Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
