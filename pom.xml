@@ -331,6 +331,8 @@
             <argLine>${jvm.flags} ${integration-test.compiler}</argLine>
             <forkCount>${integration-test.processes}</forkCount>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <!-- Surefire has its own folder. Each plugin deletes its folder when it ends, and .ci/run runs both at the same time. -->
+            <tempDir>failsafe</tempDir>
           </configuration>
         </plugin>
         <plugin>
