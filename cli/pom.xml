@@ -9,11 +9,6 @@
   <artifactId>entrain-cli</artifactId>
   <name>Entrain cli</name>
 
-  <properties>
-    <!-- Integration tests here fit networks, which takes several times as long without the optimising compiler. -->
-    <integration-test.compiler>${optimising-compiler}</integration-test.compiler>
-  </properties>
-
   <dependencies>
     <!-- Compiled from its sources, see below. -->
     <dependency>

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,10 +38,24 @@ class RealisticFitIT {
     return folder.resolve("session.h5");
   }
 
+  /** Fits in a JVM with the options of the launcher. Without the optimising compiler, these fits take several times as long. */
+  private static CommandRun fit(Path network, Object... options) throws IOException, InterruptedException {
+    Stream<Object> words = Stream.of(
+        ProcessHandle.current().info().command().orElseThrow(), "@compute.options", "-XX:+UseParallelGC", "-cp",
+        System.getProperty("java.class.path"), Main.class.getName(), "fit", network, recording(), "--seed", 1, "--format", "svg");
+    Path errors = Files.createTempFile(folder, "errors", ".txt");
+    Process process =
+        new ProcessBuilder(Stream.concat(words, Stream.of(options)).map(Object::toString).toList()).redirectError(errors.toFile()).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new CommandRun(process.waitFor(), output, Files.readString(errors));
+  }
+
   @Test
-  void shouldReachTheBaselineAndKeepCouplingsThatPredictSingleTrials() throws IOException {
+  void shouldReachTheBaselineAndKeepCouplingsThatPredictSingleTrials() throws IOException, InterruptedException {
     Path network = folder.resolve("network");
-    JsonNode fit = JSON.readTree(CommandRun.succeed("fit", network, recording(), "--seed", 1, "--format", "svg", "--output", "json"));
+    CommandRun run = fit(network, "--output", "json");
+    assertThat(run.code()).as(run.err()).isZero();
+    JsonNode fit = JSON.readTree(run.out());
     assertThat(fit.at("/score/explained/value").asDouble()).isGreaterThan(fit.at("/score/explained_by_denoised/value").asDouble(1) - 0.05);
     assertThat(fit.path("warnings").findValuesAsText("kind")).doesNotContain("wrong_rates", "failed_fit");
     assertThat(fit.path("warnings").findValuesAsText("message")).noneMatch(message -> message.contains("given up"));
@@ -52,11 +68,10 @@ class RealisticFitIT {
 
   /** The weights of the inputs hardly learn with this penalty, and none is tonic, so the rates are wrong despite right couplings. */
   @Test
-  void shouldNameWrongRatesAndNotPassTheConnectivityCheckIfTheFitHasFailed() {
+  void shouldNameWrongRatesAndNotPassTheConnectivityCheckIfTheFitHasFailed() throws IOException, InterruptedException {
     Path network = folder.resolve("failed");
-    CommandRun fit = CommandRun.of(
-        "fit", network, recording(), "--seed", 1, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6",
-        "--set", "feedforward_rates.args.tonic = 0", "--format", "svg");
+    CommandRun fit =
+        fit(network, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6", "--set", "feedforward_rates.args.tonic = 0");
     assertThat(fit.out()).contains("the mean rate differs from the recorded one", "Hz instead of", "  Network  ", "This fit has failed")
         .doesNotContain("check: passed");
     assertThat(fit.code()).isOne();
