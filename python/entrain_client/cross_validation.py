@@ -12,18 +12,17 @@ from . import alignment, arguments, command, display, scan_request, stored
 from .command import EntrainError
 from .record import Record, Records
 from .recordings import FittedNetwork
-from .results import recovery_note
 from .scan import Scan, run_scan
 from .tables import Tables
 from .units import Neurons
-from .verdicts import percent
+from .verdicts import percent, recovery_notes, span
 
 
 class FoldEffects(Tables):
     """What a perturbation changes in the fits of a cross-validation. Created by :meth:`CrossValidation.perturb`.
 
-    ``folds``: a table with the ``change_hz`` and the ``verdict`` of each ``group`` of neurons in each fit. ``mean``: one with the mean
-    ``change_hz`` of each group over folds, and its standard error ``error_hz``.
+    ``folds``: a table with the ``change_hz``, the range in the brain and the ``verdict`` of each ``group`` of neurons in each fit.
+    ``mean``: one with the mean ``change_hz`` of each group over folds, and its standard error ``error_hz``.
 
     ``recovery``: a table with the ``recovery`` of each fit and its standard ``error``; None unless all fits have one. ``agreement``: one
     with the ``correlation`` between the effects of two fits on single ``units``, as the mean over all pairs, and its ``lowest`` and
@@ -43,10 +42,12 @@ class FoldEffects(Tables):
         """Perturbations that differ only in their times have the same name, so the fits of a group are found by their order."""
         mean = self["mean"]
         verdicts = [Counter(texts) for texts in np.array_split(self["folds"].verdict_text, len(mean.group))]
+        lows, highs = (np.array_split(self["folds"][end], len(mean.group)) for end in ("range_low_hz", "range_high_hz"))
         return {
             "perturbation": list(mean.perturbation),
             "group": list(mean.group),
             "change ± s.e. (Hz)": [f"{change:+.2f} ± {error:.2f}" for change, error in zip(mean.change_hz, mean.error_hz)],
+            "in the brain (Hz)": [span(low.min(), high.max()) for low, high in zip(lows, highs)],
             "verdicts": ["; ".join(f"{count} of {sum(each.values())}: {text}" for text, count in each.items()) for each in verdicts],
         }
 
@@ -57,7 +58,7 @@ class FoldEffects(Tables):
                 rows = recovery.perturbation == name
                 of_fits = ", ".join(map(percent, recovery.recovery[rows], recovery.error[rows]))
                 notes.append(f"recovery of each fit after {name}: {of_fits} %")
-            notes.append(recovery_note(self.warnings))
+        notes += recovery_notes(self.warnings)
         if (agreement := self.agreement) is not None:
             for name, units, correlation in zip(agreement.perturbation, agreement.units, agreement.correlation):
                 notes.append(f"agreement after {name}: r = {correlation:.2f} between two fits for {units} units, which supports no effect")

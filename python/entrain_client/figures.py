@@ -1,6 +1,6 @@
 """Figures of arrays. Needs Matplotlib."""
 
-from typing import Any, Collection, Optional, Sequence, Tuple
+from typing import Any, Collection, Dict, Optional, Sequence, Tuple
 
 import numpy as np
 
@@ -13,6 +13,7 @@ except ImportError as missing:
     raise ImportError("figures need Matplotlib: pip install matplotlib") from missing
 
 _MAX_NAMED_GROUPS = 20
+RANGE_STYLE: Dict[str, Any] = {"color": "C2", "alpha": 0.3, "linewidth": 8}
 
 
 def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tuple[Figure, np.ndarray]:
@@ -217,7 +218,7 @@ def _recovery_of_folds(axis: Any, recovery: Record) -> None:
     for level in (0, 100):
         axis.axhline(level, color="black", linewidth=0.8)
     axis.set(xlabel="held-out fold", ylabel="recovery (%)", xticks=np.unique(recovery.fold))
-    axis.set_title("recovery, without a verdict", fontsize="medium")
+    axis.set_title("recovery in the networks", fontsize="medium")
     _legend_below(axis)
 
 
@@ -234,6 +235,8 @@ def _effects_of_folds(axis: Any, effects: Record) -> None:
         rows = effects.verdict_text == text
         style = {"supported": "C2o", "doubted": "C3X"}.get(verdict, "C7s")
         axis.errorbar(effects.change_hz[rows], y[rows], xerr=(effects.high_hz - effects.change_hz)[rows], fmt=style, label=text)
+    if (ranged := np.isfinite(effects.range_low_hz)).any():
+        axis.hlines(y[ranged], effects.range_low_hz[ranged], effects.range_high_hz[ranged], label="range in the brain", **RANGE_STYLE)
     axis.axvline(0, color="black", linewidth=0.8)
     axis.set_yticks(range(len(names)), [_literal(str(name)) for name in names])
     axis.set(xlabel="change in each fit (Hz), with its 95 % interval of sampling noise", ylim=(len(names) - 0.5, -0.5))

@@ -12,17 +12,15 @@ from .alignment import Alignment, read_json
 from .command import EntrainError
 from .identifiers import by_index
 from .record import Record
-from .spikes import TOLERANCE_S, Spikes
+from .spikes import Spikes
 from .tables import read_table
 from .units import Neurons
-from .verdicts import Verdicts, percent
+from .verdicts import Verdicts, percent, recovery_notes, span
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
-_UNCHECKED_RECOVERY = "No verdict covers the recovery: networks with equal scores differ widely in it."
-_BUILT_IN_RECOVERY = "The inputs restore the condition, so the recovery shows no memory."
-_NO_RECOVERY = "There is no recovery to measure, because the conditions do not differ clearly at the end of the trials."
+_REVIEW_FORMAT = 2
 
 
 class TestResults:
@@ -150,15 +148,17 @@ class PerturbationResults:
     and ``other_task`` (conditions) that other condition, from 0. ``nearer_other_alone`` and ``nearer_other_changed`` (conditions, sets):
     share of trials that end nearer to another condition.
 
-    ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions with which the trials end, and its
-    standard error; NaN if the perturbation lasts to the end, or if the conditions do not differ then. ``recovery_course`` and
-    ``recovery_course_error`` (time): both in each bin. ``recovery_draws``: the recovery for random sets of neurons, if a percentage of a
-    network with pulses was perturbed. No verdict vouches for them. ``time_jump``: the ``share`` of the trials that go on at another time
-    after the perturbation, and their lag ``ahead_ms``; None if there are hardly any.
+    ``recovery`` and ``recovery_error``: the fraction of the usual difference between the conditions that the network has after the
+    perturbation, and its standard error. It is NaN if the perturbation lasts to the end, or if the ``warnings`` say why there is none.
+    ``recovery_during_s``: its period, the last 200 ms in which the conditions differ; None if it is not known. ``recovery_course`` and
+    ``recovery_course_error`` (time): both in each bin. ``recovery_draws``: if a percentage of the neurons was perturbed, the recoveries for
+    random sets of them, whose mean these are. ``time_jump``: the ``share`` of the trials that go on at another time after the
+    perturbation, and their lag ``ahead_ms``; None if there are hardly any.
 
-    ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, ``change_hz``, the 95 % interval of sampling
-    noise ``low_hz`` to ``high_hz``, the ``verdict`` (``"supported"``, ``"doubted"`` or ``"unchecked"``), its ``reason``, and an
-    ``explanation``.
+    ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, the ``change_hz`` in the network, and its
+    95 % interval of sampling noise ``low_hz`` to ``high_hz``. The change in the recorded brain lies from ``range_low_hz`` to
+    ``range_high_hz``, which are None unless perturbation trials determine it. The ``verdict`` (``"supported"``, ``"doubted"`` or
+    ``"unchecked"``) says whether such trials agree with the network, and has a ``reason`` and an ``explanation``.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
@@ -203,7 +203,8 @@ class PerturbationResults:
             self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
             self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
             self.recovery_course_error = np.array(source.get("recovery_course_error", np.full(len(self.edges_ms) - 1, np.nan)))
-            self._has_recovery = "recovery" in source
+            period_s = alignment.seconds(np.array(source.get("recovery_period_ms", (np.nan, np.nan))))
+            self.recovery_during_s = None if np.isnan(period_s[0]) else (float(period_s[0]), float(period_s[1]))
             self.recovery_draws = np.array(source.get("recovery_draws", ()))
             jump = source.get("time_jump")
             self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
@@ -215,14 +216,15 @@ class PerturbationResults:
         self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
         self._file = Path(file)
-        self._caveats: Sequence[Record] = read_json(self._file.with_suffix(".json")).get("caveats", ())
+        self.warnings += read_json(self._file.with_suffix(".json")).get("caveats", ())
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
         """Reads the results with the verdicts and warnings beside them."""
         review = read_json(file.with_suffix(".json"))
         for ending in "-verdicts.csv", ".h5":
-            review = review or stored.upgraded(file.parents[1], f"perturbations/{file.stem}{ending}")
+            if review.get("format_version") != _REVIEW_FORMAT:
+                review = stored.upgraded(file.parents[1], f"perturbations/{file.stem}{ending}") or review
         if not review:
             raise EntrainError(f"{file}: has no verdicts, because the perturbation was interrupted; repeat it")
         return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
@@ -243,26 +245,20 @@ class PerturbationResults:
 
     def __repr__(self) -> str:
         verdicts = [repr(self.verdicts)] if self.verdicts else []
-        return "\n".join([*self._summary(), *map(display.wrapped, self._recovery_notes()), *verdicts])
+        return "\n".join([*self._summary(), *map(display.wrapped, recovery_notes(self.warnings)), *verdicts])
 
     def _repr_html_(self) -> str:
-        return display.paragraphs(*self._summary(), *self._recovery_notes()) + (self.verdicts._repr_html_() or "")
+        return display.paragraphs(*self._summary(), *recovery_notes(self.warnings)) + (self.verdicts._repr_html_() or "")
 
     def _summary(self) -> List[str]:
         neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
         lines = [f"{self._title()}: {neurons}{self.pairs} pairs of trials"]
         if not np.isnan(self.recovery):
-            lines.append(f"recovery {percent(self.recovery, self.recovery_error)} %")
+            period = "" if self.recovery_during_s is None else ", from {:g} s to {:g} s".format(*self.recovery_during_s)
+            lines.append(f"recovery {percent(self.recovery, self.recovery_error)} % in the network{period}")
         if len(draws := 100 * self.recovery_draws):
-            lines.append(f"with {len(draws)} random draws of as many neurons: {draws.min():.0f} to {draws.max():.0f} %")
+            lines.append(f"{len(draws)} random draws of the neurons give {draws.min():.0f} to {draws.max():.0f} %")
         return lines
-
-    def _recovery_notes(self) -> List[str]:
-        """What the recovery is worth, or why there is none although the perturbation has ended."""
-        if not np.isnan(self.recovery):
-            return [recovery_note(self._caveats)]
-        ended = self.during_s is not None and self.during_s[1] < self._alignment.seconds(self.edges_ms[-1]) - TOLERANCE_S
-        return [_NO_RECOVERY] if ended and self._has_recovery and len(self.task_names) > 1 else []
 
     def _title(self) -> str:
         """The perturbation, with the ids of its units, and times that count from the alignment event."""
@@ -302,15 +298,10 @@ class PerturbationResults:
         course = None
         if not np.isnan(self.recovery):
             course = (self.recovery_course, self.recovery_course_error)
-            lines += [f"recovery {percent(self.recovery, self.recovery_error)} %", recovery_note(self._caveats)]
+            lines += [f"recovery {percent(self.recovery, self.recovery_error)} % in the network", *recovery_notes(self.warnings)]
         title = "\n".join(lines)
         times_s = self._alignment.seconds(self.times_ms)
         return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax, course)
-
-
-def recovery_note(warnings: Sequence[Record]) -> str:
-    """What a recovery is worth in a network with these warnings."""
-    return _BUILT_IN_RECOVERY if any(warning.kind == "built_in_recovery" for warning in warnings) else _UNCHECKED_RECOVERY
 
 
 def _origin(source: h5py.File) -> Tuple[object, ...]:
@@ -324,7 +315,8 @@ def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:
 
 
 def _verdict_line(effect: Record) -> str:
-    return f"{effect.group}: {effect.change_hz:+.2f} Hz, {effect.get('verdict_text', effect.verdict)} ({effect.explanation})"
+    brain = "not determined" if effect.range_low_hz is None else span(effect.range_low_hz, effect.range_high_hz) + " Hz"
+    return f"{effect.group}: {effect.change_hz:+.2f} Hz in the network, {brain} in the brain ({effect.verdict_text})"
 
 
 def long_table(

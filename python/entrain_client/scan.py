@@ -11,7 +11,7 @@ from . import alignment, command, display, scan_request, stored
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults
-from .verdicts import percent
+from .verdicts import percent, recovery_notes, span
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -78,17 +78,16 @@ class Scan:
         table = self.table
         labels = [*self._independent_variables(), *self._varying_fits(), "group"]
         columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
-        columns["change (Hz)"] = [f"{change:+.2f} ± {high - change:.2f}" for change, high in zip(table.change_hz, table.high_hz)]
+        columns["in the network (Hz)"] = [f"{hz:+.2f} ± {high - hz:.2f}" for hz, high in zip(table.change_hz, table.high_hz)]
+        if np.isfinite(table.range_low_hz).any():
+            columns["in the brain (Hz)"] = list(map(span, table.range_low_hz, table.range_high_hz))
         reasons = [f"{text}: {explanation}" for text, explanation in zip(table.verdict_text, table.explanation)]
         numbers = {reason: number for number, reason in enumerate(dict.fromkeys(reasons), 1)}
         columns["verdict"] = [f"{verdict} [{numbers[reason]}]" for verdict, reason in zip(table.verdict, reasons)]
         if np.isfinite(table.recovery).any():
             columns["recovery ± s.e. (%)"] = list(map(percent, table.recovery, table.recovery_error))
         notes = [f"[{number}] {reason}" for reason, number in numbers.items()]
-        return columns, [*notes, "Changes have the 95 % interval of sampling noise.", *self._notes()]
-
-    def _notes(self) -> List[str]:
-        return list(dict.fromkeys(note for effect in self.effects for note in effect._recovery_notes()))
+        return columns, [*notes, "Changes in the network have the 95 % interval of sampling noise.", *recovery_notes(self.warnings)]
 
     def _varying_fits(self) -> List[str]:
         return [name for name in ("fold", "seed") if name in self.table and not self._follows(name)]
@@ -115,8 +114,7 @@ class Scan:
             raise EntrainError(f"x = {x!r}: must be a column of the table, such as {variables[0]}")
         x = x or variables[0]
         series = [name for name in [*variables, *self._varying_fits()] if not self._follows(name, x)]
-        title = "\n".join([self._common_title(), *self._notes()])
-        return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, title, ax)
+        return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, self._common_title(), ax)
 
     def _independent_variables(self) -> List[str]:
         """The columns that tell the perturbations apart, without those that follow from an earlier one, as the end from the beginning."""

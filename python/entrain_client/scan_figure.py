@@ -5,13 +5,13 @@ from typing import Any, Sequence
 
 import numpy as np
 
-from .figures import Figure, _axes, _effect_panels, _literal, plt
+from .figures import RANGE_STYLE, Figure, _axes, _effect_panels, _literal, plt
 from .record import Record
 
 _PANELS_IN_A_ROW = 4
 _MAX_SERIES_IN_LEGEND = 10
-# A verdict has several texts, such as "inconclusive" and "not checked".
-_MARKERS = {"supported": "oph8", "doubted": "X", "unchecked": "sD"}
+# A supported effect has one of several texts.
+_MARKERS = {"supported": "oph", "doubted": "X", "unchecked": "s"}
 
 
 def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], event: str, title: str, ax: Any) -> Figure:
@@ -42,12 +42,16 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
         for text, marker in markers.items():
             rows = (table.group == group) & (table.verdict_text == text)
             axis.scatter(positions[rows], table.change_hz[rows], c=[colors[label] for label in labels[rows]], marker=marker, zorder=3)
-        axis.set(title=_literal(f"effect on {group}"), ylabel="change (Hz), with 95 % sampling noise")
+        ranged = (table.group == group) & np.isfinite(table.range_low_hz)
+        axis.vlines(positions[ranged], table.range_low_hz[ranged], table.range_high_hz[ranged], **RANGE_STYLE)
+        axis.set(title=_literal(f"effect on {group}"), ylabel="change in the network (Hz)")
     if len(axes) > len(groups):
         lines(axes[-1], recovers, 100 * table.recovery, 100 * table.recovery_error, ".")
         axes[-1].axhline(100, color="black", linewidth=0.8)
         axes[-1].set(title="recovery", ylabel="recovery ± s.e. (%)")
     keys = [plt.Line2D([], [], color="0.3", linestyle="", marker=marker, label=text) for text, marker in markers.items()]
+    if np.isfinite(table.range_low_hz).any():
+        keys.append(plt.Line2D([], [], label="range in the brain", **RANGE_STYLE))
     if series and len(colors) <= _MAX_SERIES_IN_LEGEND:
         keys += [plt.Line2D([], [], color=color, label=_literal(label)) for label, color in colors.items()]
     if ax is None:

@@ -1,7 +1,7 @@
 """The verdicts on the effects of a perturbation."""
 
 import math
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
 from . import display
 from .record import Record, Records
@@ -36,10 +36,21 @@ def _cells(effect: Record, note: int) -> Dict[str, str]:
     return {
         **{name: str(effect[name]) for name in ("session", "group", "neurons") if name in effect},
         "rate (Hz)": number("rate_hz", ".2f"),
-        "change (Hz)": number("change_hz", "+.2f"),
-        "sampling noise (95 %)": f"{number('low_hz', '+.2f')} to {number('high_hz', '+.2f')}",
-        "verdict": f"{effect.verdict_text} [{note}]",
+        "in the network (Hz)": number("change_hz", "+.2f"),
+        "sampling noise (95 %)": span(effect.get("low_hz"), effect.get("high_hz")),
+        "in the brain (Hz)": span(effect.range_low_hz, effect.range_high_hz),
+        "verdict": f"{effect.verdict} [{note}]",
     }
+
+
+def span(low_hz: Optional[float], high_hz: Optional[float]) -> str:
+    """An interval of changes, or a dash if it is not known."""
+    return "-" if low_hz is None or high_hz is None or math.isnan(low_hz) else f"{low_hz:+.2f} to {high_hz:+.2f}"
+
+
+def recovery_notes(warnings: Sequence[Record]) -> List[str]:
+    """Why there is no recovery, or why it is not what it seems."""
+    return [warning.message for warning in warnings if warning.kind.endswith("_recovery")]
 
 
 def percent(fraction: float, error: float) -> str:

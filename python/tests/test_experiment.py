@@ -197,9 +197,11 @@ class SameCodeTest(StoredFits):
 
     def test_cuts_the_example_recording_to_a_window(self) -> None:
         recording = entrain.example_recording(self.folder / "example.h5", window=(0, 1))
-        self.assertEqual((recording.tasks, recording.counts(0.5).shape), (["side=left", "side=right"], (150, 2, 100)))
+        self.assertEqual((recording.tasks[:2], len(recording.tasks)), (["side=left", "side=right"], 4))
+        self.assertEqual(recording.counts(0.5).shape, (190, 2, 100))
         counts = recording.counts(0.5)
         np.testing.assert_array_equal(entrain.example_recording(self.folder / "example.h5").counts(0.5)[:, 1:3], counts)
+        self.assertEqual(entrain.example_recording(self.folder / "late.h5", window=(0.5, 1)).counts(0.5).shape, (150, 1, 100))
 
 
 class ShownTest(StoredFits):
@@ -207,7 +209,7 @@ class ShownTest(StoredFits):
         network = self.with_pulses()
         effect = network.perturbation(network.perturbations[0])
         for text in str(effect), effect._repr_html_():
-            self.assertRegex(text, "(?s)recovery 110 ± 11 %.*No verdict covers the recovery.*the weights are not determined")
+            self.assertRegex(text, "(?s)recovery 110 ± 11 % in the network.*in the brain.*the weights are not determined")
         figure = effect.plot()
         self.assertEqual([axis.get_title() for axis in figure.axes], ["side=left", "side=right", "recovery"])
         np.testing.assert_array_equal(figure.axes[2].lines[-1].get_ydata(), 100 * effect.recovery_course)
@@ -221,16 +223,15 @@ class ShownTest(StoredFits):
         self.assertIsNone(entrain.Record(loop=1)._repr_html_())
 
     def test_warns_once_of_what_holds_for_the_kind_of_fit(self) -> None:
-        cases = (self.with_pulses(), "learns mean responses only", "The synapses"), (self.pooled(), "tell it the condition", "Do not rely")
-        for network, caveat, other in cases:
-            counts: List[List[int]] = []
+        for network, text, expected in (self.with_pulses(), "The synapses", [1, 1]), (self.pooled(), "restore the condition", [1, 0]):
+            counts: List[int] = []
             for _ in range(2):
                 with warnings.catch_warnings(record=True) as caught:
                     warnings.simplefilter("always")
                     effect = network.perturb(8, silence="1:2", during_s=(0.05, 0.15))
-                counts.append([sum(text in str(each.message) for each in caught) for text in (caveat, other)])
-            self.assertEqual(counts, [[1, 1], [0, 1]])
-            self.assertIn("doubted", [each.verdict for each in effect.verdicts])
+                counts.append(sum(text in str(each.message) for each in caught))
+            self.assertEqual(counts, expected)
+            self.assertIn(text, str(effect))
 
 
 class ScanTest(StoredFits):
@@ -246,7 +247,7 @@ class ScanTest(StoredFits):
         np.testing.assert_array_equal(scan[1].spikes().counts(), single.spikes().counts())
         pd.testing.assert_frame_equal(entrain.Scan.open(network.directory, "areas").to_pandas(), scan.to_pandas())
         self.assertRaisesRegex(entrain.EntrainError, "'scan': must be one of .*: areas", entrain.Scan.open, network.directory)
-        self.assertRegex(str(scan), r"(?s)^silence for 0.1 s\nfrom_s +target +group.*110 ± 11.*No verdict covers")
+        self.assertRegex(str(scan), r"(?s)^silence for 0.1 s\nfrom_s +target +group.*110 ± 11.*not determined by this recording")
         axes = scan.plot(groups="B").axes
         self.assertEqual([axis.get_title() for axis in axes], ["effect on B", "recovery"])
         np.testing.assert_array_equal(axes[0].lines[0].get_xydata(), table[["from_s", "change_hz"]][:2])

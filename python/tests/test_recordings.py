@@ -184,8 +184,7 @@ class RecordingsTest(unittest.TestCase):
         self.assertGreater(effect.rates_hz[0, silent, 4].sum(), 0)
         np.testing.assert_allclose(effect.change_hz[0, silent, 4], -effect.rates_hz[0, silent, 4], atol=1e-9)
         np.testing.assert_array_equal(effect.change_hz[0, effect.times_s < 0.2], 0)
-        # These neurons fire independently.
-        self.assertEqual({(each.verdict, each.reason) for each in effect.verdicts}, {("doubted", "undetermined_weights")})
+        self.assertEqual({(each.verdict, each.reason, each.range_low_hz) for each in effect.verdicts}, {("unchecked", "no_trials", None)})
 
     def assert_predicts_beside_the_held_out_trials(self, network: entrain.FittedNetwork, recording: entrain.Recording) -> None:
         rates = network.predict()

@@ -63,7 +63,7 @@ class StoredResultsTest(unittest.TestCase):
         self.assertIn("2-fold cross-validation", study.report().read_text(encoding="utf-8"))
         scores, changes = study.plot(effects).axes
         np.testing.assert_allclose(scores.containers[0][0].get_ydata().astype(float), 100 * study.scores.explained)
-        self.assertEqual(changes.get_legend_handles_labels()[1], ["Do not rely"])
+        self.assertEqual(changes.get_legend_handles_labels()[1], ["not checked"])
         with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
             list(study.networks[1].train(1, threads=1))
         with self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1, which is not the current one"):
@@ -125,8 +125,8 @@ class StoredResultsTest(unittest.TestCase):
         network = self.open_network()
         verdicts = network.perturb(2, silence="50%", during_s=(0.2, 0.4)).verdicts
         header, row, note, *_ = str(verdicts).splitlines()
-        self.assertTrue(row[header.index("change (Hz)"):].startswith(f"{verdicts[0].change_hz:+.2f} "), row)
-        self.assertEqual((row[header.index("verdict"):], note[:4]), ("Do not rely [1]", "[1] "))
+        self.assertTrue(row[header.index("in the network (Hz)"):].startswith(f"{verdicts[0].change_hz:+.2f} "), row)
+        self.assertEqual((row[header.index("verdict"):], note[:4]), ("unchecked [1]", "[1] "))
         self.assertRegex(network.report().read_text(encoding="utf-8"), "We simulated these perturbations: silence 50")
 
     def test_pickles_ids_that_load_without_the_package(self) -> None:

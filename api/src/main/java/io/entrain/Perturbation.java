@@ -101,7 +101,7 @@ public final class Perturbation {
     return this;
   }
 
-  /** The converted recording that the network has learned, if it is no longer where the fit has found it. The verdicts need it. */
+  /** The converted recording that the network has learned, if it is no longer where the fit has found it. The ranges need it. */
   public Perturbation recording(Path file) {
     recording = file;
     return this;

@@ -47,7 +47,7 @@ public final class PerturbationEffect {
     return new PerturbationEffect(results, verdicts, sessions, index, warnings);
   }
 
-  /** For each area or group of neurons, the change of its mean rate over all tasks, and whether the recording supports it. */
+  /** For each area or group of neurons, the change of its mean rate over all tasks, and its range in the recorded brain. */
   public List<EffectVerdict> verdicts() {
     return verdicts;
   }
@@ -57,7 +57,7 @@ public final class PerturbationEffect {
     return sessions;
   }
 
-  /** What must be known before the effect is believed, such as that the recording does not determine it. */
+  /** What must be known before the effect is believed, such as that recorded trials contradict it. */
   public List<Warning> warnings() {
     return warnings;
   }
@@ -134,21 +134,21 @@ public final class PerturbationEffect {
   }
 
   /**
-   * The fraction of the usual difference between all tasks with which the perturbed trials end. It is NaN if the perturbation lasts to the
-   * end, or if the tasks do not differ then. This is a property of the model, for which no verdict vouches.
+   * The fraction of the usual difference between all tasks that the perturbed trials have in the last 200 ms in which the tasks differ.
+   * It is NaN if the perturbation lasts to the end, or if the {@link #warnings} say why there is none. This is a property of the model.
    */
   public double recovery() {
     return results.recovery().atEnd().mean();
   }
 
-  /** The standard error of {@link #recovery} over pairs of trials. */
+  /** The standard error of {@link #recovery} over pairs of trials, or over its draws. */
   public double recoveryError() {
     return results.recovery().atEnd().error();
   }
 
-  /** The {@link #recovery} for random sets of neurons; empty unless a percentage of a network with pulses was perturbed. */
+  /** If a percentage of the neurons was perturbed, the random sets of them whose mean is the {@link #recovery}; otherwise empty. */
   public List<Double> recoveryDraws() {
-    return results.recoveryDraws();
+    return results.recovery().draws();
   }
 
   /** The trials that go on at another time after the perturbation; empty if there are hardly any, or if the network has no pulses. */

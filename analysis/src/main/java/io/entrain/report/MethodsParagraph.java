@@ -34,7 +34,7 @@ final class MethodsParagraph {
     if (!perturbations.isEmpty()) {
       clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));
       clauses.add("effects of perturbations are differences between pairs of simulated trials with the same noise");
-      clauses.add("they are predictions of the model, and shared input from unrecorded neurons cannot be excluded");
+      clauses.add("they are properties of the model, and only recorded perturbation trials gave ranges for the brain");
     }
     return Optional.of(
         clauses.stream().map(clause -> Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".")

@@ -103,7 +103,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
       if (effects >= MAX_EFFECTS) {
         json.put("omitted_effects", json.path("omitted_effects").asInt() + 1);
       } else if (ReportData.admit(StoredResults.ofFits(directory, folder.resolve(name), "'entrain perturb DIR' again"), json)) {
-        AttributeTable table = VerdictsSection.withWords(AttributeCsv.read(folder.resolve(name)));
+        AttributeTable table = VerdictsSection.read(folder.resolve(name));
         double[] folds = table.numbers("fold");
         String title = title(table, name);
         for (List<Row> group : grouped(IntStream.range(0, folds.length).mapToObj(row -> new Row((int) folds[row], table, row)), "group")) {
@@ -112,7 +112,9 @@ record StudySection(Path directory, List<FoldScore> scores) {
           effect.set("change_hz", Json.of(FoldScore.overFolds(group, Row::fold, row -> row.number("change_hz"))));
           effect.set(
               "fits", ReportData.table(table.select(group.stream().mapToInt(Row::index).toArray()))
-                  .retain("directory", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "verdict_text", "explanation"));
+                  .retain(
+                      "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz",
+                      "verdict", "verdict_text", "explanation"));
         }
         effects += table.rows();
       }

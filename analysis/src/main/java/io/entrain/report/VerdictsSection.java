@@ -8,13 +8,12 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.upgrade.EarlierVerdicts;
 import io.entrain.verdict.ConnectivityCheck;
-import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Verdicts on effects and on the connectivity, in the words that the commands print. */
 final class VerdictsSection {
@@ -25,7 +24,7 @@ final class VerdictsSection {
     AttributeTable rows = read(verdicts);
     String[] names = new String[rows.rows()];
     Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
-    ObjectNode json = ReportData.table(withWords(rows).with("perturbation", names));
+    ObjectNode json = ReportData.table(rows.with("perturbation", names));
     PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
       ObjectNode course = json.putObject("course");
       course.set("times_ms", Series.numbers(mean.timesMs()));
@@ -33,42 +32,31 @@ final class VerdictsSection {
       course.set("mean_change_hz", Series.numbers(mean.changeHz()));
       course.set("recovery", Series.numbers(mean.recovery()));
       course.set("final_recovery", Series.numbers(mean.finalRecovery()));
+      course.set("recovery_period_ms", Series.numbers(mean.recoveryPeriodMs()));
     });
+    Path review = PerturbationResultsFile.beside(verdicts, ".json");
+    if (Files.exists(review)) {
+      json.putArray("notes").addAll(ReportData.read(review).findParents("kind"));
+    }
     return json;
   }
 
-  private static AttributeTable read(Path verdicts) {
+  /** Reads a table of effects in today's form, with the further column {@code verdict_text}. */
+  static AttributeTable read(Path verdicts) {
     AttributeTable table = AttributeCsv.read(verdicts);
     List<Map<String, String>> rows = table.cellsByRow().stream().map(EarlierVerdicts::row).toList();
-    for (String column : List.of("verdict", "explanation")) {
+    for (String column : List.of("range_low_hz", "range_high_hz", "verdict", "explanation")) {
       table = table.with(column, rows.stream().map(row -> row.getOrDefault(column, "")).toArray(String[]::new));
     }
-    return table;
+    return table.with("verdict_text", rows.stream().map(VerdictsSection::words).toArray(String[]::new));
   }
 
-  /** Adds the column {@code verdict_text}, and {@code explanation} if it is missing. Unknown values stay as they are. */
-  static AttributeTable withWords(AttributeTable rows) {
-    String[] verdicts = new String[rows.rows()];
-    String[] explanations = new String[rows.rows()];
-    for (int row = 0; row < rows.rows(); row++) {
-      Optional<Reason> reason = named(Reason.values(), rows.textOr("reason", row, ""));
-      String learned = rows.textOr("learned", row, "");
-      String stored = rows.textOr("verdict", row, "");
-      verdicts[row] = named(Verdict.values(), stored)
-          .map(verdict -> reason.map(known -> words(verdict, known, learned)).orElse(verdict.text())).orElse(stored);
-      explanations[row] = rows.textOr("explanation", row, reason.map(Reason::text).orElse(""));
-    }
-    return rows.with("verdict_text", verdicts).with("explanation", explanations);
-  }
-
-  /** Perturbation trials confirm nothing if the table does not say whether they were learned. */
-  private static String words(Verdict verdict, Reason reason, String learned) {
-    boolean byTrials = reason == Reason.CONFIRMED || reason == Reason.SIGN_ONLY;
-    return byTrials && learned.isEmpty() ? verdict.text() : verdict.text(reason, learned.equals("yes"));
-  }
-
-  private static <E extends Enum<E>> Optional<E> named(E[] constants, String name) {
-    return Arrays.stream(constants).filter(constant -> constant.name().equalsIgnoreCase(name)).findFirst();
+  /** Perturbation trials confirm nothing if the table does not say whether they were learned. An unknown verdict stays as it is. */
+  private static String words(Map<String, String> row) {
+    String stored = row.getOrDefault("verdict", "");
+    String learned = row.getOrDefault("learned", "");
+    return Arrays.stream(Verdict.values()).filter(verdict -> verdict.name().equalsIgnoreCase(stored)).findFirst()
+        .map(verdict -> learned.isEmpty() ? verdict.text() : verdict.text(learned.equals("yes"))).orElse(stored);
   }
 
   /** The summary of the fit in a directory, with the result of its connectivity check. */

@@ -41,7 +41,7 @@ public final class FoldTables {
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz", "verdict", "reason", "release", "explanation", "learned");
+        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz");
     Map<Path, String> releases = new HashMap<>();
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
@@ -50,7 +50,8 @@ public final class FoldTables {
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
             fit.checkpointLoop(), fit.weightsDigest(), effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(),
             effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()),
-            releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no");
+            releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no",
+            effect.rangeLowHz(), effect.rangeHighHz());
       }
     }
     Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);

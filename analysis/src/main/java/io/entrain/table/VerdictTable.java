@@ -26,7 +26,7 @@ public final class VerdictTable {
       String recordingSha256) {
     CsvTable table = new CsvTable(
         "perturbation", "from_ms", "to_ms", "checkpoint_loop", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
-        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned");
+        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned", "range_low_hz", "range_high_hz");
     double originMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
     TimeBins bins = results.bins();
     for (EffectVerdict each : verdicts) {
@@ -34,7 +34,8 @@ public final class VerdictTable {
           results.choice().change().text(), originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING)),
           originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), each.neurons(), each.rateHz(),
           each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()), name(each.reason()), each.explanation(),
-          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no");
+          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(),
+          each.rangeHighHz());
     }
     String name = results.choice().fileName() + PerturbationResultsFile.VERDICTS_SUFFIX;
     return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(name));
@@ -44,12 +45,13 @@ public final class VerdictTable {
   public static Path writeSessions(PerturbationResults results, List<SessionEffect> effects, Path directory) {
     CsvTable table = new CsvTable(
         "session", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "reason", "learned", WeightsId.LOOP,
-        WeightsId.DIGEST);
+        WeightsId.DIGEST, "range_low_hz", "range_high_hz");
     for (SessionEffect row : effects) {
       EffectVerdict each = row.effect();
       table.add(
           row.session(), each.group(), each.neurons(), each.rateHz(), each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()),
-          name(each.reason()), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest());
+          name(each.reason()), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(), each.rangeLowHz(),
+          each.rangeHighHz());
     }
     return table
         .write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName() + "-sessions.csv"));

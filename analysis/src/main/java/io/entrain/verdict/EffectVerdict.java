@@ -6,63 +6,57 @@ import io.entrain.perturbation.GroupEffect;
 import java.util.List;
 
 /**
- * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks, and whether it can be believed.
+ * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks: in the network, and as far as
+ * the recording determines it, in the recorded brain.
  *
  * @param group an area without its perturbed neurons, {@code driven}, {@code driven hidden}, or {@code others} or {@code all}
  *     if there is one area
- * @param neurons number of neurons in the group
+ * @param neurons number of neurons in the group; of pooled sessions, only those count that can show the effect
  * @param rateHz without the perturbation
- * @param lowHz lower end of the 95 % interval of sampling noise: that of the simulated trials and, if the recording was analysed, that of
- *     the recorded ones. It does not cover the errors of the model, so the true effect often lies outside of it
+ * @param changeHz in the network
+ * @param lowHz lower end of the 95 % interval of this change, from the sampling noise of the simulated trials
  * @param highHz upper end of this interval
- * @param explanation the reason in a few words
+ * @param rangeLowHz lower end of the range of the change in the recorded brain; NaN if the recording does not determine it
+ * @param rangeHighHz upper end of this range
+ * @param explanation the reason in a line
  * @param learned whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted
  */
 public record EffectVerdict(
-    String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
-    String explanation, boolean learned) {
-  private static final double STANDARD_ERRORS = 1.96;
-  private static final String LEARNED_SIZE = "it has about their size, which is no independent test";
-  private static final String LEARNED_SIGN = "it has their sign, which is no independent test";
+    String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, double rangeLowHz, double rangeHighHz,
+    Verdict verdict, Reason reason, String explanation, boolean learned) {
+  private static final String LEARNED = "; the network has learned them, so this is no test of it";
 
-  /** An effect that the network has not learned. */
-  public EffectVerdict(
-      String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, Verdict verdict, Reason reason,
-      String explanation) {
-    this(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, explanation, false);
+  /** An effect without a range. */
+  public static EffectVerdict of(GroupEffect effect, Reason reason) {
+    return of(effect, reason, Range.NONE, false);
   }
 
-  /** {@code fitErrorHz}: the standard error that the finite number of recorded trials adds. */
-  static EffectVerdict of(GroupEffect effect, Reason reason, double fitErrorHz) {
+  /** {@code learnedTrials}: whether the network has learned the trials that decide. */
+  static EffectVerdict of(GroupEffect effect, Reason reason, Range range, boolean learnedTrials) {
     Estimate change = effect.changeHz();
-    double margin = STANDARD_ERRORS * Math.sqrt(change.error() * change.error() + fitErrorHz * fitErrorHz);
+    Range noise = Range.around(change.mean(), Range.STANDARD_ERRORS * change.error());
+    boolean learned = learnedTrials && reason.verdict() == Verdict.SUPPORTED;
     return new EffectVerdict(
-        effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), change.mean() - margin, change.mean() + margin,
-        reason.verdict(), reason, reason.text());
+        effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), noise.lowHz(), noise.highHz(), range.lowHz(),
+        range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned);
   }
 
-  /** The same effect with another reason. */
-  EffectVerdict with(Reason other) {
-    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, other.verdict(), other, other.text());
+  EffectVerdict withExplanation(String text) {
+    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, rangeLowHz, rangeHighHz, verdict, reason, text, learned);
   }
 
-  /** The same effect, doubted because the limit on the loop gain has changed its size. */
-  EffectVerdict withWeakenedLoops() {
-    Reason doubt = Reason.UNKNOWN_FEEDBACK;
-    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, doubt.verdict(), doubt, "weakened loops change its size");
-  }
-
-  /** The same for a network that has learned the trials that decide the verdict. */
-  EffectVerdict asLearned() {
-    String words = reason == Reason.SIGN_ONLY ? LEARNED_SIGN : LEARNED_SIZE;
-    return verdict == Verdict.SUPPORTED
-        ? new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, verdict, reason, words, true)
-        : this;
+  Range range() {
+    return new Range(rangeLowHz, rangeHighHz);
   }
 
   /** How many of these effects are supported. */
   public static long countSupported(List<EffectVerdict> effects) {
     return effects.stream().filter(effect -> effect.verdict == Verdict.SUPPORTED).count();
+  }
+
+  /** Whether the recording gives a range for the change in the brain. */
+  public boolean hasRange() {
+    return !Double.isNaN(rangeLowHz);
   }
 
   /** Whether the interval of sampling noise includes 0. */
@@ -73,6 +67,6 @@ public record EffectVerdict(
   /** The verdict in words for people. */
   @JsonProperty(value = "verdict_text", access = JsonProperty.Access.READ_ONLY)
   public String verdictText() {
-    return verdict.text(reason, learned());
+    return verdict.text(learned);
   }
 }

@@ -2,14 +2,12 @@ package io.entrain.verdict;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
+import io.entrain.comparison.SpikeTrains;
 import io.entrain.coupling.ResponseDirection;
 import io.entrain.coupling.StimulationResponse;
 import io.entrain.parallel.Lazy;
-import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.PerturbationResults;
-import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.recording.CellTypes;
 import io.entrain.recording.Dose.Direction;
 import io.entrain.recording.LocalCircuit;
@@ -20,76 +18,169 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Judges predicted effects by the trials of a session in which the same neurons were stimulated. This needs no couplings. */
+/** What the trials of one session determine of the effects of a perturbation. docs/explanation/validation.md shows how the rules fare. */
 public final class PerturbationTrials {
   /** Recorded neurons count as silenced if they lose this fraction of their rate. */
   private static final double MIN_SILENCING = 0.8;
 
+  /** Trials in which they lose this fraction teach a network what a silencing does. */
+  private static final double MIN_INHIBITION = 0.5;
+
+  /** The error of a network that has learned such trials, as a fraction of the rate, or of the change if that is larger. */
+  private static final double MODEL_ERROR = 0.3;
+
+  /** Times are the same if they differ by this fraction of the duration of the perturbation. */
+  private static final double TIME_TOLERANCE = 0.1;
+
+  /** This fraction of the conditions of the session must have trials with a stimulation. */
+  private static final double MIN_CONDITIONS = 0.8;
+
   private final SessionPart session;
   private final List<Stimulation> ofNetwork;
   private final List<Stimulation> stimulations;
-  private final Lazy<List<Trials>> responses;
+  private final int[] conditions;
+  private final Supplier<SpikeTrains> recorded;
+  private final Function<List<Stimulation>, SpikeTrains> simulated;
+  private final Supplier<List<Light>> lights;
 
-  /** The trials with one stimulation. */
-  private record Trials(StimulationResponse response, ResponseDirection direction) {}
+  /** The tasks with one stimulation, one for each condition. */
+  private record Light(List<Stimulation> tasks, ResponseDirection response) {
+    Stimulation first() {
+      return tasks.getFirst();
+    }
 
-  /** What they say of an effect, if their stimulation had the direction of the perturbation. */
-  private record Finding(Trials trials, EffectVerdict verdict) {}
+    double fromMs() {
+      return Math.max(0, first().fromMs());
+    }
+
+    /** The fraction of their rate that the stimulated neurons lose. */
+    double loss() {
+      return -response.stimulated().mean();
+    }
+
+    /** Whole areas that fall silent are inhibited, even if light has done this by exciting interneurons. */
+    Optional<Direction> asSilencing() {
+      return response.neighbours().isEmpty() ? Optional.of(Direction.INHIBIT) : response.known();
+    }
+
+    /** The change of some neurons from the beginning of the stimulation until a time. */
+    Optional<Range> change(SpikeTrains trials, double toMs, int[] neurons) {
+      Function<int[], Optional<TrialRates>> rates = own -> TrialRates.of(trials, own, fromMs(), Math.min(toMs, trials.periodMs()), neurons);
+      return rates.apply(tasks.stream().mapToInt(Stimulation::undisturbed).toArray())
+          .flatMap(without -> rates.apply(tasks.stream().mapToInt(Stimulation::task).toArray()).map(with -> with.changeFrom(without)));
+    }
+  }
 
   /**
    * @param ofNetwork its stimulations, which say whether it has learned them
    * @param neurons those of the whole recording, like the {@code types}
+   * @param simulated returns trials of the network in some tasks with a stimulation, and in their undisturbed tasks
    */
-  public PerturbationTrials(SessionTrials trials, List<Stimulation> ofNetwork, AttributeTable neurons, CellTypes types) {
+  public PerturbationTrials(
+      SessionTrials trials, List<Stimulation> ofNetwork, AttributeTable neurons, CellTypes types,
+      Function<List<Stimulation>, SpikeTrains> simulated) {
     this.ofNetwork = ofNetwork;
+    this.simulated = simulated;
     session = trials.part();
     stimulations = session.stimulations(ofNetwork);
-    AttributeTable own = neurons.select(session.neurons());
-    CellTypes ownTypes = types.select(session.neurons());
-    responses = new Lazy<>(
-        () -> stimulations.isEmpty()
-            ? List.of()
-            : StimulationResponse.of(trials.read(), stimulations).stream()
-                .map(each -> new Trials(each, ResponseDirection.of(each, LocalCircuit.of(each.stimulation(), own, ownTypes)))).toList());
+    conditions = Arrays.stream(session.tasks()).filter(task -> Stimulation.in(ofNetwork, task).isEmpty()).toArray();
+    recorded = new Lazy<>(trials::read);
+    lights = new Lazy<>(() -> StimulationResponse.of(recorded.get(), stimulations).stream().map(response -> {
+      LocalCircuit circuit = LocalCircuit.of(response.stimulation(), neurons.select(session.neurons()), types.select(session.neurons()));
+      return new Light(response.tasks(), ResponseDirection.of(response, circuit));
+    }).filter(light -> light.tasks.size() >= MIN_CONDITIONS * conditions.length).toList());
   }
 
-  /**
-   * The verdict on a group; empty if it was not recorded in the session, or if no trials decide it. The sign of an effect can depend on the
-   * dose, so any stimulation can contradict it. One whose direction is in doubt can do so too, but it supports nothing.
-   */
-  public Optional<EffectVerdict> judge(PerturbationResults results, GroupEffect group) {
-    if (inSession(group.neurons()).length < group.neurons().length) {
-      return Optional.empty();
+  /** {@code group}: with neurons of this session only. */
+  EffectVerdict judge(Question question, GroupEffect group) {
+    if (stimulations.stream().noneMatch(stimulation -> hasNeuronsOf(question, stimulation))) {
+      return EffectVerdict.of(group, Reason.NO_TRIALS);
     }
-    List<Finding> findings = responses.get().stream().filter(trials -> mayBeSame(results, trials))
-        .sorted(Comparator.comparingDouble(trials -> -overlap(results, trials.response.stimulation())))
-        .flatMap(trials -> compare(results, group, trials.response).map(verdict -> new Finding(trials, verdict)).stream()).toList();
-    List<Finding> certain = findings.stream().filter(finding -> direction(results, finding.trials).isPresent()).toList();
-    Optional<Finding> contradiction = certain.stream().filter(PerturbationTrials::contradicts).findFirst();
-    if (contradiction.isPresent()) {
-      return contradiction
-          .map(found -> found.trials.direction.isParadoxical() ? found.verdict.with(Reason.PARADOXICAL_RESPONSE) : found.verdict);
-    }
-    if (certain.isEmpty() || findings.stream().anyMatch(PerturbationTrials::contradicts)) {
-      return findings.stream().findFirst().map(found -> found.verdict.with(Reason.UNKNOWN_DIRECTION));
-    }
-    Finding nearest = certain.getFirst();
-    return Optional.of(wasLearned(nearest.trials.response.stimulation()) ? nearest.verdict.asLearned() : nearest.verdict);
+    List<Light> own = lights.get().stream().filter(light -> hasNeuronsOf(question, light.first()))
+        .sorted(Comparator.comparingDouble(light -> -light.loss())).toList();
+    Optional<EffectVerdict> verdict = question.change() instanceof Change.Drive(var _, double current)
+        ? ofDriving(question, current, group, own)
+        : ofSilencing(question, group, own);
+    return verdict.orElse(EffectVerdict.of(group, Reason.NO_TRIALS));
   }
 
-  private static boolean contradicts(Finding finding) {
-    return finding.verdict.reason() == Reason.CONTRADICTED;
+  /** Says how many trials would determine the effect on a group of this session; empty if its trials do not tell. */
+  Optional<String> trialsNeeded(Question question, GroupEffect group) {
+    return rates(question, group).flatMap(TrialRates::trialsNeeded);
   }
 
-  /** Empty if the trials are too few to decide. */
-  private Optional<EffectVerdict> compare(PerturbationResults results, GroupEffect group, StimulationResponse response) {
-    Estimate recordedHz = response.changeHz(inSession(group.neurons()));
-    Optional<Reason> reason = results.choice().change() instanceof Change.Drive
-        ? Evidence.ofRecordedDriving(group.rateHz(), group.changeHz().mean(), recordedHz)
-        : Evidence.ofRecordedSilencing(group.rateHz(), group.changeHz().mean(), recordedHz);
-    return reason.map(found -> EffectVerdict.of(group, found, recordedHz.error()))
-        .filter(verdict -> verdict.reason() != Reason.SIGN_ONLY || verdict.lowHz() * verdict.highHz() > 0);
+  private Optional<TrialRates> rates(Question question, GroupEffect group) {
+    int[] neurons = inSession(group.neurons());
+    return neurons.length == 0 ? Optional.empty() : TrialRates.of(recorded.get(), conditions, question.fromMs(), question.toMs(), neurons);
+  }
+
+  private Optional<EffectVerdict> ofSilencing(Question question, GroupEffect group, List<Light> own) {
+    List<Light> inhibiting = own.stream().filter(light -> light.loss() >= MIN_INHIBITION).toList();
+    List<Light> certain = inhibiting.stream().filter(light -> light.asSilencing().equals(Optional.of(Direction.INHIBIT))).toList();
+    Stream<EffectVerdict> same =
+        certain.stream().filter(light -> question.change() instanceof Change.Silence && light.loss() >= MIN_SILENCING)
+            .flatMap(
+                light -> recordedRange(question, group, light).stream()
+                    .map(range -> EffectVerdict.of(group, range.ofSilencing(group), range, wasLearned(light))));
+    // Trials in which the neurons are held say nothing of the feedback onto themselves.
+    boolean isOutside = Arrays.stream(group.neurons()).noneMatch(question.sources()::get);
+    Stream<EffectVerdict> similar =
+        certain.stream().filter(light -> light.first().learned() && isOutside).flatMap(light -> estimate(question, group, light).stream());
+    return Stream.concat(same, similar).findFirst().or(
+        () -> inhibiting.stream().filter(light -> light.asSilencing().isEmpty()).findFirst()
+            .map(_ -> EffectVerdict.of(group, Reason.UNKNOWN_DIRECTION)));
+  }
+
+  /** The range around the change in the network. The uncertainty of the learned effect grows with the extrapolation to a silencing. */
+  private Optional<EffectVerdict> estimate(Question question, GroupEffect group, Light light) {
+    double toMs = light.first().toMs();
+    return light.change(recorded.get(), toMs, inSession(group.neurons())).flatMap(learned -> rates(question, group).map(undisturbed -> {
+      double reproducedHz = light.change(simulated.apply(light.tasks), toMs, group.neurons()).orElseThrow().centreHz();
+      if (learned.missedByHz(reproducedHz, group.rateHz()) > 0) {
+        return EffectVerdict.of(group, Reason.NOT_REPRODUCED);
+      }
+      double changeHz = group.changeHz().mean();
+      double ofModelHz = MODEL_ERROR * Math.max(group.rateHz(), changeHz);
+      double ofTrialsHz = StrictMath.hypot(learned.marginHz() / light.loss(), Range.STANDARD_ERRORS * group.changeHz().error());
+      Range range = Range.around(changeHz, StrictMath.hypot(ofModelHz, ofTrialsHz));
+      double toSilenceHz = Math.min(changeHz, -undisturbed.meanHz() - undisturbed.marginHz());
+      return Double.isNaN(ofTrialsHz)
+          ? EffectVerdict.of(group, Reason.INCONCLUSIVE)
+          : EffectVerdict.of(group, Reason.SIMILAR_TRIALS, new Range(Math.max(range.lowHz(), toSilenceHz), range.highHz()), false);
+    }));
+  }
+
+  /** The sign of an effect can depend on the dose, so any stimulation can contradict it, even one whose direction is in doubt. */
+  private Optional<EffectVerdict> ofDriving(Question question, double current, GroupEffect group, List<Light> own) {
+    Predicate<Light> mayBeSame = light -> current != 0 && current * light.response.known().map(Direction::sign).orElse(0) >= 0;
+    List<Reason> precedence = List.of(
+        Reason.PARADOXICAL_RESPONSE, Reason.CONTRADICTED, Reason.UNKNOWN_DIRECTION, Reason.SIGN_ONLY, Reason.INCONCLUSIVE);
+    return own.stream().filter(mayBeSame).flatMap(light -> recordedRange(question, group, light).stream().map(range -> {
+      Reason reason = range.ofDriving(group);
+      if (light.response.known().isEmpty() && reason != Reason.INCONCLUSIVE) {
+        reason = Reason.UNKNOWN_DIRECTION;
+      } else if (light.response.isParadoxical() && reason == Reason.CONTRADICTED) {
+        reason = Reason.PARADOXICAL_RESPONSE;
+      }
+      return EffectVerdict.of(group, reason, Range.NONE, wasLearned(light));
+    })).min(Comparator.comparingInt(verdict -> precedence.indexOf(verdict.reason())));
+  }
+
+  /** The recorded change, if the stimulation begins with the perturbation and lasts as long. What it does later cannot matter. */
+  private Optional<Range> recordedRange(Question question, GroupEffect group, Light light) {
+    Stimulation stimulation = light.first();
+    double toleranceMs = TIME_TOLERANCE * (question.toMs() - question.fromMs());
+    boolean sameTime = Math.abs(question.fromMs() - light.fromMs()) <= toleranceMs
+        && question.toMs() <= stimulation.toMs() + toleranceMs;
+    int[] neurons = inSession(group.neurons());
+    return sameTime && neurons.length > 0
+        ? light.change(recorded.get(), Math.min(question.toMs(), stimulation.toMs()), neurons)
+        : Optional.empty();
   }
 
   private int[] inSession(int[] neurons) {
@@ -97,44 +188,18 @@ public final class PerturbationTrials {
   }
 
   /** Whether the network has learned a stimulation of any of these neurons, so that agreement with the trials is no test of it. */
-  private boolean wasLearned(Stimulation stimulation) {
-    return stimulations.stream().anyMatch(each -> each.learned() && each.neurons().intersects(stimulation.neurons()));
+  private boolean wasLearned(Light light) {
+    return stimulations.stream().anyMatch(each -> each.learned() && each.neurons().intersects(light.first().neurons()));
   }
 
-  /** The time that both have in common, as a fraction of the longer one. */
-  private static double overlap(PerturbationResults results, Stimulation stimulation) {
-    double fromMs = results.bins().edgeMs(results.bins().begin(Period.DURING));
-    double toMs = results.bins().edgeMs(results.bins().end(Period.DURING));
-    double shared = Math.min(toMs, stimulation.toMs()) - Math.max(fromMs, stimulation.fromMs());
-    return shared / Math.max(toMs - fromMs, stimulation.toMs() - stimulation.fromMs());
-  }
-
-  /** Whether the same neurons were silenced or driven for at least half of the same time, and not in the other direction. */
-  private boolean mayBeSame(PerturbationResults results, Trials trials) {
-    Stimulation stimulation = trials.response.stimulation();
-    int[] neurons = inSession(results.perturbed().neurons());
-    if (neurons.length == 0 || !Arrays.equals(neurons, stimulation.neurons().stream().toArray()) || overlap(results, stimulation) < 0.5
-        || !reachesSameHidden(results, stimulation)) {
+  /** Whether a stimulation reaches the same neurons of the session as the perturbation, and the same hidden ones. */
+  private boolean hasNeuronsOf(Question question, Stimulation stimulation) {
+    if (!question.isLikeLight()) {
       return false;
     }
-    int sign = direction(results, trials).map(Direction::sign).orElse(0);
-    if (results.choice().change() instanceof Change.Drive(var _, double current)) {
-      return current != 0 && sign * current >= 0;
-    }
-    double[] ratesHz = results.ratesHz();
-    double rateHz = Arrays.stream(neurons).mapToDouble(own -> ratesHz[session.neurons()[own]]).average().orElseThrow();
-    return sign <= 0 && trials.response.changeHz(neurons).mean() <= -MIN_SILENCING * rateHz;
-  }
-
-  /** Empty if it is in doubt. Whole areas that fall silent are silenced, even if light has done this by exciting interneurons. */
-  private static Optional<Direction> direction(PerturbationResults results, Trials trials) {
-    boolean silencesAreas = !(results.choice().change() instanceof Change.Drive) && trials.direction.neighbours().isEmpty();
-    return silencesAreas ? Optional.of(Direction.INHIBIT) : trials.direction.known();
-  }
-
-  private boolean reachesSameHidden(PerturbationResults results, Stimulation inSession) {
-    BitSet different = Stimulation.in(ofNetwork, inSession.task()).orElseThrow().neurons();
-    Arrays.stream(results.perturbed().neurons()).forEach(different::flip);
-    return different.length() <= results.recordedNeurons();
+    int[] neurons = inSession(question.sources().stream().toArray());
+    BitSet different = Stimulation.in(ofNetwork, stimulation.task()).orElseThrow().neurons();
+    different.xor(question.sources());
+    return neurons.length > 0 && Arrays.equals(neurons, stimulation.neurons().stream().toArray()) && different.length() <= question.units();
   }
 }

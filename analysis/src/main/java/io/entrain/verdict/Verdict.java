@@ -1,12 +1,12 @@
 package io.entrain.verdict;
 
-/** Whether a predicted effect can be believed. */
+/** Whether recorded perturbation trials agree with the change in a network. */
 public enum Verdict {
-  /** It has passed all checks that the recording allows. It is still a hypothesis until an experiment has tested it. */
+  /** Trials with the same perturbation agree. */
   SUPPORTED("supported"),
-  /** It has failed a check. */
+  /** Perturbation trials speak against it. */
   DOUBTED("Do not rely"),
-  /** There is no validated check for it, or no influence was detected. */
+  /** No trials have tested it, so that even its sign may be wrong in the brain, unless it has a range. */
   UNCHECKED("not checked");
 
   private final String text;
@@ -15,21 +15,13 @@ public enum Verdict {
     this.text = text;
   }
 
-  /** Its name for people. {@link #text(Reason)} also says what supports an effect. */
+  /** Its name for people. */
   public String text() {
     return text;
   }
 
-  /** The words that all interfaces show. No check of undisturbed trials can exclude shared input, so only an experiment confirms. */
-  public String text(Reason reason) {
-    if (this == SUPPORTED) {
-      return text + (reason == Reason.DIRECTED_INFLUENCE ? ", consistent with the recording" : ", confirmed by perturbation trials");
-    }
-    return reason == Reason.NO_INFLUENCE ? "inconclusive" : text;
-  }
-
-  /** The same for an effect that may have been {@link EffectVerdict#learned}. */
-  public String text(Reason reason, boolean learned) {
-    return learned ? text + ", learned from perturbation trials" : text(reason);
+  /** The words that all interfaces show, for an effect that may have been {@link EffectVerdict#learned}. */
+  public String text(boolean learned) {
+    return this == SUPPORTED ? text + (learned ? ", learned from" : ", confirmed by") + " perturbation trials" : text;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Internal. Whether a recording supports the effects that a network predicts. Reads and prints nothing. The Java API returns
+ * Internal. What a recording determines of the effects of perturbations. Reads and prints nothing. The Java API returns
  * {@link io.entrain.verdict.EffectVerdict} and its enums.
  */
 @NullMarked

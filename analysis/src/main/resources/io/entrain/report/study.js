@@ -42,15 +42,16 @@ const Folds = ({ fits }) => html`<section id="folds"><h2>Folds</h2>
       ...[r?.network, r?.chance, r?.factors].map(value => fixed(value, 3)), score?.release ?? "–"])} /></section>`;
 
 const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h2>
-  <p class="soft caption">Predicted change of the mean rate of each group while the perturbation lasts. Agreement between folds does not exclude an
+  <p class="soft caption">Change of the mean rate of each group in the networks while the perturbation lasts. Agreement between folds does not exclude an
     error that all of them share.${data.omitted_effects && ` ${data.omitted_effects} further perturbations are only in the tables of the directory.`}</p>
   <${Table} columns=${[{ name: "perturbation", wide: true }, { name: "group", wide: true }, ...numberColumns("rate (Hz)", "change ± s.e. (Hz)"),
-    { name: "in each fit (Hz)", wide: true }, { name: "verdicts", wide: true }]}
+    { name: "in each fit (Hz)", wide: true }, { name: "in the brain (Hz)", wide: true }, { name: "verdicts", wide: true }]}
     rows=${data.effects.map(effect => {
       const { fits, change_hz: change } = effect;
       const texts = fits.verdict_text.map((text, row) => `${text}: ${fits.explanation[row]}`);
       return [effect.title, effect.group, fixed(mean(fits.rate_hz.map(Number)), 2), `${fixed(change.mean, 2)} ± ${fixed(change.error, 2)}`,
         fits.change_hz.map(hz => fixed(hz === "" ? null : Number(hz), 2)).join(", "),
+        tally(fits.range_low_hz.map((low, row) => brainRange(low, fits.range_high_hz[row]))).map(([range]) => range).join(", "),
         html`${disagreements(effect).map(what => html`<div><b>The fits disagree on the ${what}.</b></div>`)}
           ${tally(texts).map(([text, count]) => html`<div class=${"verdict " + fits.verdict[texts.indexOf(text)]}>${text} (${count} of ${texts.length})</div>`)}`];
     })} /></section>`;

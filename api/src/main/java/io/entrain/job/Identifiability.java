@@ -19,13 +19,12 @@ import io.entrain.upgrade.EarlierFits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whether the recording determines the weights of a network, so that they say what a perturbation does. {@link CompareJob} finds it out and
- * keeps it in the data directory; jobs that show effects of weights warn.
+ * Whether the recording determines the weights of a network. {@link CompareJob} finds it out and keeps it in the data directory;
+ * jobs that show weights warn.
  *
  * @param scores those of the checkpoints that were compared, one for each loop
  * @param reason why the last comparison has given no score: a clause; empty if it has, or if the network was not compared
@@ -36,9 +35,6 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   private static final String POOR_FIT = "poor_fit";
   private static final String FACTORS = "factors";
   private static final String ERROR = "error";
-  private static final String DO_NOT_RELY = "Do not rely on such effects.";
-  private static final String NEXT_STEP = "Perturbation trials can support an effect all the same: drive or silence the neurons in about "
-      + "40 trials, and convert with `stimulations`.";
 
   /**
    * The score of the weights of a checkpoint.
@@ -100,12 +96,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   }
 
   private static CheckpointScore score(JsonFields json) {
-    return new CheckpointScore(
-        ResultInputs.in(json),
-        new SingleTrialScore(
-            json.real("network"), json.real("chance"), json.real("couplings"), json.node().path(FACTORS).asDouble(Double.NaN),
-            json.node().path(ERROR).asDouble(Double.NaN)),
-        json.node().path(POOR_FIT).asBoolean());
+    return new CheckpointScore(ResultInputs.in(json), SingleTrialScore.of(json.node()), json.node().path(POOR_FIT).asBoolean());
   }
 
   /** Changes with each initialisation. */
@@ -140,14 +131,8 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
     return scoreOf(loop).filter(SingleTrialScore::isDetermined).isPresent();
   }
 
-  /** Whether a checkpoint is known to explain much less of the held-out responses than their PSTH. */
-  boolean isPoorFit(int loop) {
-    return scores.stream().anyMatch(each -> each.loop() == loop && each.poorFit);
-  }
-
   private Optional<Warning> warning(int loop) {
-    String advice = scoreOf(loop).map(score -> score.rule() + " ").orElse("") + NEXT_STEP;
-    return finding(loop).map(text -> Warning.ofParagraphs(Warning.Kind.UNDETERMINED_WEIGHTS, text + " " + DO_NOT_RELY, advice));
+    return finding(loop).map(text -> new Warning(Warning.Kind.UNDETERMINED_WEIGHTS, text));
   }
 
   private Optional<String> finding(int loop) {
@@ -156,23 +141,9 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
       String why = reason.isEmpty()
           ? "the network of loop " + loop + " was not compared with it; test this checkpoint with `spikes` all, and compare it"
           : reason;
-      return Optional.of(
-          "Nothing shows that the recording determines the weights of this network and the effects of perturbations: " + why + ".");
+      return Optional.of("Nothing shows that the recording determines the weights: " + why + ".");
     }
-    if (score.get().resemblesSharedInput()) {
-      return Optional.of(
-          String.format(
-              Locale.ROOT,
-              "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
-                  + "trials with a correlation of %.3f, but shared factors without any connection reach %.3f. This is common in real "
-                  + "recordings, and says nothing against the fit of the responses.",
-              score.get().network(), score.get().factors()));
-    }
-    return score.filter(known -> !known.isDetermined()).map(
-        known -> String.format(
-            Locale.ROOT,
-            "The recording does not determine the weights of this network, nor the effects of perturbations: the weights predict single "
-                + "trials with a correlation of %.3f, shuffled ones with %.3f, and couplings estimated from the recording with %.3f.",
-            known.network(), known.chance(), known.couplings()));
+    return score.filter(known -> !known.isDetermined())
+        .map(known -> "The recording does not determine the weights: " + known.shortfall() + ".");
   }
 }

@@ -16,6 +16,7 @@ import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationNames;
@@ -23,11 +24,13 @@ import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
+import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
 import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.RecordedEffects;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,7 +83,8 @@ public final class PerturbJob {
   /**
    * The effect of one perturbation, which is reported as soon as it is known.
    *
-   * @param verdicts for each group of neurons, the change of its rate, and whether the recording supports it
+   * @param verdicts for each group of neurons, the change of its rate, and what the recording determines of it
+   * @param groups the same groups with their rates over time
    * @param sessions the same for each session, if several are pooled
    * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
    * @param recorded what is known of the trials that the network has learned
@@ -91,6 +95,7 @@ public final class PerturbJob {
   public record Effect(
       PerturbationResults results,
       List<EffectVerdict> verdicts,
+      List<GroupEffect> groups,
       List<SessionEffect> sessions,
       List<Path> files,
       ExperimentConfig config,
@@ -167,25 +172,28 @@ public final class PerturbJob {
     Path folder = folderOf(request);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
-    EffectReview review = new EffectReview(network, neurons, recording, reporter);
     List<Effect> effects = HardwareChoice.run(backend, hardware -> {
       List<Effect> measured = new ArrayList<>();
-      PerturbationRunner.run(reporter.context().experiment(directory, hardware), choices, options, reporter, results -> {
-        List<EffectVerdict> verdicts = review.verdicts(results, results.groups());
+      PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
+      EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
+      runner.run(choices, results -> {
+        RecordedEffects judged = review.judge(results);
+        List<EffectVerdict> verdicts = judged.verdicts();
         List<Path> files = new ArrayList<>();
         files.add(PerturbationResultsFile.file(folder, results.choice()));
         files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
         }
-        List<SessionEffect> sessions = review.bySession(results);
+        List<SessionEffect> sessions = judged.sessions();
         if (!sessions.isEmpty()) {
           files.add(VerdictTable.writeSessions(results, sessions, folder));
         }
         List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
-        List<Warning> caveats = caveats(results, network, neurons, recorded);
+        List<Warning> caveats = caveats(results, network, neurons);
         Effect effect = new Effect(
-            results, verdicts, sessions, files, config, neurons, recorded, review.warning(results, verdicts), limits, caveats);
+            results, verdicts, judged.groups(), sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
+            caveats);
         saveReview(effect, folder);
         measured.add(effect);
         reporter.report(effect);
@@ -200,15 +208,15 @@ public final class PerturbJob {
     return new Result(effects, reporter.warnings());
   }
 
-  private static List<Warning> caveats(
-      PerturbationResults results, StoredNetwork network, AttributeTable neurons, Optional<RecordedTrials> recorded) {
+  private static List<Warning> caveats(PerturbationResults results, StoredNetwork network, AttributeTable neurons) {
     List<Warning> caveats = new ArrayList<>();
-    if (recorded.isPresent() && results.tasks().size() > 1 && FitMethod.of(network.config()).signalsCondition()) {
+    if (results.recovery().absence().equals(Optional.of(Recovery.Absence.RESTORED_BY_INPUTS))) {
+      boolean lasting = FitMethod.of(network.config()).signalsCondition();
       caveats.add(
           new Warning(
               Warning.Kind.BUILT_IN_RECOVERY,
-              "The inputs of this network tell it the condition throughout the trial, so they bring it back to this condition after any "
-                  + "perturbation. For a network that has to remember the condition, fit with `inputs` pulses."));
+              "The inputs restore the condition after the perturbation, so a recovery would show no memory, and none is given."
+                  + (lasting ? " To ask for one, fit with `inputs` pulses." : "")));
     }
     if (InferredSigns.areUsedBy(results.choice().change().condition(), neurons)) {
       InferredSigns.warning(network).ifPresent(caveats::add);
@@ -221,7 +229,7 @@ public final class PerturbJob {
       int formatVersion, List<EffectVerdict> effects, List<SessionEffect> sessions, List<Warning> warnings, List<Warning> caveats) {}
 
   private static void saveReview(Effect effect, Path folder) {
-    Review review = new Review(1, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats());
+    Review review = new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats());
     AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, effect.results().choice()), Json.pretty(Json.of(review)) + "\n");
   }
 }

@@ -9,6 +9,7 @@ import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.provenance.ProvenanceFile;
 import java.nio.file.Path;
@@ -17,21 +18,26 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns if a network that generates its activity was not made for a perturbation, or if its recovery is not what it seems. */
+/** Warns if a network was not made for a perturbation, or if its recovery cannot be measured or is not what it seems. */
 record PerturbationLimits(Path directory, ExperimentConfig config) {
   /** After a silence of this number of time constants, less than 2 % of a synaptic current are left. */
   private static final double BRIDGED_TIME_CONSTANTS = 4;
 
+  private static final String NO_DIFFERENCE =
+      "There is no recovery to measure, because the conditions do not differ clearly after the perturbation.";
+
   List<Warning> warnings(PerturbationResults results) {
-    if (!FitMethod.of(config).generatesActivity()) {
-      return List.of();
-    }
     String title = results.choice().change().text() + ": ";
+    List<Warning> ofAll = results.recovery().absence().filter(Recovery.Absence.NO_DIFFERENCE::equals)
+        .map(_ -> new Warning(Warning.Kind.NO_RECOVERY, title + NO_DIFFERENCE)).stream().toList();
+    if (!FitMethod.of(config).generatesActivity()) {
+      return ofAll;
+    }
     Stream<Warning> ofInputs = results.whyUntrained().or(() -> failedShift(results.choice().change())).stream()
         .map(text -> new Warning(Warning.Kind.UNTRAINED_INPUT, title + text));
     Stream<Warning> ofRecovery = Stream.concat(shortSilence(results).stream(), jump(results).stream())
         .map(text -> new Warning(Warning.Kind.DOUBTED_RECOVERY, title + text));
-    return Stream.concat(ofInputs, ofRecovery).toList();
+    return Stream.concat(ofAll.stream(), Stream.concat(ofInputs, ofRecovery)).toList();
   }
 
   /** What the fit has found, if the response did not follow this event. */

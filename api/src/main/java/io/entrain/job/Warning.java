@@ -1,20 +1,12 @@
 package io.entrain.job;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Something that users must know before they rely on a result. The job has continued.
  *
  * @param kind what it is about; programs decide by this, because the wording of messages may change
  * @param message a line of text, in which the names of options stand between backticks
- * @param paragraphs the same text, divided for a screen. The division is neither stored nor compared
  */
-public record Warning(Kind kind, String message, @JsonIgnore List<String> paragraphs) {
+public record Warning(Kind kind, String message) {
   /** What a warning is about. Later releases may add kinds. */
   public enum Kind {
     /** Parameters, files, hardware or the course of the training, such as a damaged checkpoint for which an earlier one is used. */
@@ -42,12 +34,14 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
     NOT_COMPARED,
     /** Trials of the network vary much less than recorded ones. */
     LOW_VARIABILITY,
-    /** Nothing shows that the recording determines the weights, and with them the effects of perturbations. */
+    /** Nothing shows that the recording determines the weights. */
     UNDETERMINED_WEIGHTS,
-    /** The recording does not support a predicted effect; its verdict has the reason. */
+    /** Recorded trials speak against the effect of a perturbation in the network; its verdict has the reason. */
     DOUBTED_EFFECT,
-    /** The inputs tell the network its condition all the time, so its recovery from a perturbation says nothing about memory. */
+    /** The inputs tell the network its condition after a perturbation, so it has no recovery that would show a memory. */
     BUILT_IN_RECOVERY,
+    /** A perturbation has no recovery, because the conditions do not differ after it. */
+    NO_RECOVERY,
     /** The mean rates of some neurons in the network are far off their recorded ones. */
     WRONG_RATES,
     /** The network explains much less of the held-out responses than their denoised baseline. */
@@ -64,35 +58,5 @@ public record Warning(Kind kind, String message, @JsonIgnore List<String> paragr
 
   public Warning {
     message = OptionNames.neutral(message);
-    paragraphs = paragraphs.stream().map(OptionNames::neutral).toList();
-  }
-
-  @JsonCreator
-  public Warning(@JsonProperty("kind") Kind kind, @JsonProperty("message") String message) {
-    this(kind, message, List.of(message));
-  }
-
-  static Warning ofParagraphs(Kind kind, String... paragraphs) {
-    return new Warning(kind, String.join(" ", paragraphs), List.of(paragraphs));
-  }
-
-  /** What to do about a doubt: the last paragraph, or the whole message if it is not divided. */
-  public String advice() {
-    return paragraphs.getLast();
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof Warning warning && kind == warning.kind && message.equals(warning.message);
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(kind, message);
-  }
-
-  @Override
-  public String toString() {
-    return "Warning[kind=" + kind + ", message=" + message + "]";
   }
 }

@@ -48,7 +48,7 @@ final class IdentifiabilityTest {
   }
 
   private void judge(double network) {
-    new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1, 0, 0.002), false)), "").write(directory);
   }
 
   private Optional<Warning> warning(int loop) {
@@ -87,16 +87,14 @@ final class IdentifiabilityTest {
     judge(0.08);
     Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1), true)).write(directory);
     Identifiability known = Identifiability.read(StoredNetwork.in(directory));
-    assertThat(List.of(known.isDetermined(50), known.isPoorFit(50))).containsExactly(true, false);
-    assertThat(List.of(known.isDetermined(60), known.isPoorFit(60))).containsExactly(false, true);
+    assertThat(List.of(known.isDetermined(50), known.scores().getLast().poorFit())).containsExactly(true, false);
+    assertThat(List.of(known.isDetermined(60), known.scores().getFirst().poorFit())).containsExactly(false, true);
   }
 
   @Test
   void shouldSayWhyThereIsNoScore() {
     new Identifiability(List.of(), "it is a test").write(directory);
-    List<String> paragraphs = warning(50).orElseThrow().paragraphs();
-    assertThat(paragraphs.getFirst()).endsWith(": it is a test. Do not rely on such effects.");
-    assertThat(paragraphs.getLast()).contains("about 40 trials", "`stimulations`");
+    assertThat(warning(50).orElseThrow().message()).isEqualTo("Nothing shows that the recording determines the weights: it is a test.");
   }
 
   @Test
@@ -124,21 +122,20 @@ final class IdentifiabilityTest {
   @Test
   void shouldWarnIfShuffledWeightsPredictAsWell() {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06), false)), "").write(directory);
-    assertThat(warning(50).orElseThrow().message()).contains("shuffled ones with 0.055", "Do not rely");
+    assertThat(warning(50).orElseThrow().message()).contains("shuffled ones with 0.055");
   }
 
   @Test
   void shouldWarnIfSharedFactorsPredictAboutAsWell() {
     new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058), false)), "").write(directory);
 
-    assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058", "Do not rely");
+    assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058");
   }
 
   @ParameterizedTest
-  @CsvSource({"0.002, 'below it, so more trials could change the result.'", "0.001, below it. Perturbation trials"})
+  @CsvSource({"0.002, 'below it, so more trials could change the result.'", "0.001, below it."})
   void shouldGiveTheRuleAndTheUncertainty(double error, String conclusion) {
-    new Identifiability(List.of(score(50, new SingleTrialScore(0.132, 0.05, 0.14, 0.123, error), false)), "").write(directory);
-    assertThat(warning(50).orElseThrow().message())
-        .contains("needs r = 0.135", "1.1 times the factor control", "0.003 \u00b1 " + error, conclusion);
+    assertThat(new SingleTrialScore(0.132, 0.05, 0.14, 0.123, error).rule())
+        .contains("more than r = 0.135", "1.1 times the factor control", "0.003 \u00b1 " + error).endsWith(conclusion);
   }
 }

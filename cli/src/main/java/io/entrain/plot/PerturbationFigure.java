@@ -4,6 +4,7 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
@@ -15,7 +16,6 @@ import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Legend.Entry;
 import io.entrain.plot.PanelGrid.Panel;
 import io.entrain.table.PerturbationTables;
-import io.entrain.verdict.EffectVerdict;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public final class PerturbationFigure {
   /**
    * Draws the figure beside the file with the results, and writes the tables {@code .csv}, {@code -areas.csv} and {@code -neurons.csv}.
    *
-   * @param doubtful whether nothing shows that the recording determines the effects, which the figure then says
+   * @param doubtful whether recorded trials speak against an effect, which the figure then says
    * @return the files written
    * @throws FigureException if this machine cannot draw
    */
@@ -90,14 +90,14 @@ public final class PerturbationFigure {
   }
 
   /**
-   * Draws the rate of each group with and without the perturbation, on average over the tasks, under its verdict. Also writes the tables.
+   * Draws the rate of each group with and without the perturbation, on average over the tasks. Also writes the tables.
    *
    * @return the files written: this figure, that of the recovery if it is defined, and the tables
    */
-  public static List<Path> writeSummary(PerturbationResults results, List<EffectVerdict> verdicts, Path directory, Format format) {
+  public static List<Path> writeSummary(PerturbationResults results, List<GroupEffect> groups, Path directory, Format format) {
     Path base = PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName());
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results, verdicts);
+    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results, groups);
     List<Path> files = new ArrayList<>(figure.write(base.resolveSibling(base.getFileName() + "-effects"), format));
     if (results.recovery().isDefined()) {
       files.addAll(
@@ -108,17 +108,15 @@ public final class PerturbationFigure {
     return files;
   }
 
-  private Figure summary(PerturbationResults results, List<EffectVerdict> verdicts) {
-    List<Panel> panels = IntStream.range(0, verdicts.size()).mapToObj(row -> {
-      List<Group> tasks = results.tasks().stream().map(task -> task.groups().get(results.groups().get(row).series())).toList();
+  private Figure summary(PerturbationResults results, List<GroupEffect> groups) {
+    List<Panel> panels = groups.stream().map(group -> {
       CurvePlot plot = new CurvePlot();
       draw(
           plot,
           List.of(
-              new Curve("without", centres, average(tasks, Group::aloneHz), Theme.BLACK, Theme.PALE_GREY),
-              new Curve("with", centres, average(tasks, Group::changedHz), Theme.BLUE, Theme.PALE_BLUE)));
-      EffectVerdict verdict = verdicts.get(row);
-      String title = String.format(Locale.ROOT, "%s: %+.1f Hz, %s", verdict.group(), verdict.changeHz(), verdict.verdictText());
+              new Curve("without", centres, group.aloneHz(), Theme.BLACK, Theme.PALE_GREY),
+              new Curve("with", centres, group.changedHz(), Theme.BLUE, Theme.PALE_BLUE)));
+      String title = String.format(Locale.ROOT, "%s: %+.1f Hz in the network", group.name(), group.changeHz().mean());
       return new Panel(title, null, shaded(plot.finishFromZero(x, MAX_TICKS)));
     }).toList();
     int rows = Math.ceilDiv(panels.size(), MAX_SUMMARY_COLUMNS);
@@ -148,16 +146,10 @@ public final class PerturbationFigure {
             Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE)));
     List<Panel> panels = List.of(new Panel(null, null, shaded(plot.finish(x, MAX_TICKS))));
     CaptionedPage page = new CaptionedPage(
-        List.of(results.choice().change().text(), "Recovery in this model; not validated."),
+        List.of(results.choice().change().text(), "Recovery in the network"),
         new PanelGrid(panels, 1, 1, legend, TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s"), "difference between conditions"));
     return new Figure(
         results.choice().toString(), description(results), COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
-  }
-
-  private List<Estimate> average(List<Group> tasks, Function<Group, List<Estimate>> series) {
-    return IntStream.range(0, bins.count())
-        .mapToObj(bin -> Estimate.average(tasks.stream().map(task -> series.apply(task).get(bin)).toList()))
-        .toList();
   }
 
   private static String description(PerturbationResults results) {
@@ -196,7 +188,7 @@ public final class PerturbationFigure {
   static List<String> caption(Change change, boolean doubtful) {
     boolean others = !(change instanceof Change.Cut || change instanceof InputChange);
     String what = change.text() + (others ? ": effect on the other neurons" : "");
-    return doubtful ? List.of(what, "Do not rely on it: the recording does not support every effect.") : List.of(what);
+    return doubtful ? List.of(what, "Do not rely on it: recorded trials speak against an effect.") : List.of(what);
   }
 
   /** Gives all panels the same y axis. */

@@ -52,7 +52,7 @@ class FitCommandIT {
     assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
     assertThat(directory.resolve("network/report.html")).isNotEmptyFile();
-    assertThat(run.out()).contains(" --silence \"" + ExampleSession.DRIVING_UNITS + "\" --from tone+200ms --to tone+400ms");
+    assertThat(run.out()).contains(" --silence \"area == 'A'\" --from tone+100ms --to tone+400ms");
     assertThat(directory.resolve("network/report.html")).content().contains("\"held_out\":true", "\"single_trials\":{");
     assertThat(directory.resolve("network/report.html")).content()
         .contains("single trials by lasso regression", "after 20 simulated trials", "Trial-to-trial variability", "The check passed");
@@ -62,18 +62,22 @@ class FitCommandIT {
     assertNeedsTheRecordingForAVerdict(directory);
   }
 
-  /** In the process that made the recording, silencing A changes the rate of B by -5.0 Hz, and silencing B leaves A unchanged. */
+  /** In the process that made the recording, silencing A from 0.2 to 0.4 s changes the rate of B by -5.0 Hz. B has no effect on A. */
   private static void assertFindsThatAreaADrivesAreaB(Path network) throws IOException {
     JsonNode ofA = effect(network, "A", "B");
     assertThat(ofA.path("change_hz").asDouble()).isBetween(-7.5, -2.5);
-    assertThat(ofA.path("reason").asText()).isEqualTo("directed_influence");
+    assertThat(ofA.path("reason").asText()).isEqualTo("similar_trials");
+    assertThat(-5.0).isBetween(ofA.path("range_low_hz").asDouble(), ofA.path("range_high_hz").asDouble());
     JsonNode ofB = effect(network, "B", "A");
     assertThat(ofB.path("change_hz").asDouble()).isBetween(-1.0, 1.0);
-    assertThat(ofB.path("reason").asText()).isIn("no_influence", "reverse_influence");
+    assertThat(ofB.path("range_low_hz").isNull()).isTrue();
+    assertThat(ofB.path("explanation").asText()).containsPattern("about \\d+ trials with this perturbation would determine it");
     assertThat(network.resolve("perturbations/silence-area-A-from-tone-plus-0.2s-to-tone-plus-400ms-effects.pdf"))
         .isNotEmptyFile();
+    assertThat(CommandRun.succeed("perturb", network, "--silence", "area == 'A'", "--from", "0.1s", "--to", "0.4s", "-o", "brief"))
+        .containsPattern("In the recorded brain, it is -6.06\\sto\\s-5.29 Hz").contains("supported [1]");
     CommandRun.succeed("report", network);
-    assertThat(network.resolve("report.html")).content().contains("\"directed_influence\"");
+    assertThat(network.resolve("report.html")).content().contains("\"similar_trials\"", "\"range_low_hz\":[\"-6.06");
   }
 
   /** The effect on an area while another one is silenced. */
@@ -92,14 +96,15 @@ class FitCommandIT {
     Perturbation cut = Perturbation.cut("from.area == 'A' && to.area == 'B'").trials(3);
     PerturbationEffect unchecked = network.perturb(cut);
     assertThat(unchecked.verdicts()).extracting(EffectVerdict::reason).containsOnly(Reason.MISSING_RECORDING);
-    assertThat(unchecked.warnings().getLast().message()).contains("Do not rely", "`recording`");
-    assertThat(network.perturb(cut.recording(moved)).verdicts().getLast().reason()).isEqualTo(Reason.DIRECTED_INFLUENCE);
+    assertThat(unchecked.verdicts().getLast().explanation()).contains("`recording`");
+    assertThat(network.perturb(cut.recording(moved)).verdicts()).extracting(EffectVerdict::reason)
+        .containsExactly(Reason.NO_TRIALS, Reason.SIMILAR_TRIALS);
   }
 
   /** The window of the session begins 500 ms before the tone. */
   private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
     CommandRun run = CommandRun.of("test", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
-    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "SAMPLING NOISE").doesNotContain("excitatory");
+    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "IN THE BRAIN").doesNotContain("excitatory");
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
     assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
@@ -212,8 +217,8 @@ class FitCommandIT {
 
     Object[] perturb = {"perturb", network, "--silence", "neuron <= 3", "-n", 2, "--no-plot", "--output", "brief"};
     String effect = CommandRun.succeed(perturb);
-    assertOneScreen(effect, "The change in the others is .* Hz.*; do not rely on it\\.");
-    assertThat(effect).contains("do not rely [1]", "[1] the weights are not determined", "--stimulations");
+    assertOneScreen(effect, "The change in the others is .* Hz in the network.*");
+    assertThat(effect).contains("not checked [1]", "[1] not determined by this recording; about ");
     perturb[perturb.length - 1] = "text";
     assertThat(network.resolve("perturb.log")).content().isEqualTo(CommandRun.succeed(perturb));
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isPresent();

@@ -84,7 +84,7 @@ class PerturbationOutputTest {
   void shouldPrintARowForEachGroupAndCheckNothingWithoutARecording() {
     String out = CommandRun.succeed("perturb", data, "--drive", "25%: 0.5", "--from", "20ms", "--to", "0.06s", "--controls", 2, "-n", 3);
     assertThat(out).startsWith("drive 25%: 0.5, 0.02 to 0.06 s after the stimulus: 16 neurons")
-        .containsPattern("driven \\(16\\) .* \\+\\d.* to .* not checked: no recording was learned\nothers \\(48\\) ")
+        .containsPattern("driven \\(16\\) .* \\+\\d.* \u00b1 .* not checked: no recording was learned\nothers \\(48\\) ")
         .contains("with 2 random sets", "figure: ").doesNotContain("Do not rely");
     assertThat(CommandRun.of("perturb", data).err()).contains("a perturbation is missing: give --silence");
   }

@@ -21,6 +21,8 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.files.Json;
 import io.entrain.files.Sha256;
 import io.entrain.job.Warning;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,10 +159,10 @@ class ProvenanceIT {
   }
 
   @Test
-  void shouldWarnOfAPerturbationInJavaAsOnTheCommandLine() throws IOException {
-    List<Warning> warnings = Entrain.open(network).perturb(Perturbation.silence("10%").trials(2)).warnings();
-    assertThat(warnings).extracting(Warning::kind).containsExactly(Warning.Kind.UNDETERMINED_WEIGHTS);
-    assertThat(json("test", network, "--silence", "10%", "-n", 2, "--no-plot").at("/warnings/0")).isEqualTo(Json.of(warnings.getFirst()));
+  void shouldJudgeAPerturbationInJavaAsOnTheCommandLine() throws IOException {
+    EffectVerdict effect = Entrain.open(network).perturb(Perturbation.silence("10%").trials(2)).verdicts().getFirst();
+    assertThat(effect.reason()).isEqualTo(Reason.NO_TRIALS);
+    assertThat(json("test", network, "--silence", "10%", "-n", 2, "--no-plot").at("/effects/0")).hasToString(Json.of(effect).toString());
   }
 
   @Test

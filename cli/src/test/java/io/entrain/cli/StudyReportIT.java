@@ -80,7 +80,7 @@ class StudyReportIT {
           .containsSubsequence("Networks minus denoised baseline", "noise-corrected", "0 of 2", "not possible in 2");
       assertThat(printed).containsPattern("(?m)^2 .* not possible$").doesNotContain("not passed");
       assertThat(text(page, "areas")).contains(HOSTILE);
-      assertThat(text(page, "effects")).contains(HOSTILE, "Do not rely", "(2 of 2)");
+      assertThat(text(page, "effects")).contains(HOSTILE, "not determined by this recording", "(2 of 2)");
       assertThat(text(page, "methods")).contains("16 leaky", "mean responses only", "2-fold").doesNotContain("lasso", "variability");
       assertThat(page.count("img")).isZero();
       assertThat(page.document()).doesNotContain(folder.toString());
@@ -95,7 +95,7 @@ class StudyReportIT {
     assertThat(scores).startsWith("The network ").contains(" its baseline: ", "s.e. over folds", "not checked", "cross-validate.log");
     assertThat(copy.resolve("cross-validate.log")).content().contains("Recording: ", "CONNECTIVITY CHECK");
     String effects = CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2, "--output", "brief");
-    assertThat(effects).startsWith("The change in ").contains("in 0 of 2 [1]", "[1] the weights are not determined", "perturb.log");
+    assertThat(effects).startsWith("The change in ").contains("in 0 of 2 [1]", "[1] not determined by this recording", "perturb.log");
     assertThat(List.of(scores, effects)).allSatisfy(shown -> assertThat(shown.lines()).hasSizeLessThanOrEqualTo(22));
   }
 
@@ -107,13 +107,13 @@ class StudyReportIT {
     ProvenanceFile.replace(Json.read(Json.of(ProvenanceFile.read(earlier)).put("program", "entrain 0.6.0"), Provenance.class), earlier);
     assertThat(CommandRun.of("perturb", copy, "--silence", "area == 'A'", "-n", 2).err()).contains("Several releases", "0.6.0");
     Path effects = copy.resolve("perturbations").resolve(Directories.names(copy.resolve("perturbations")).getFirst());
-    Files.writeString(effects, Files.readString(effects).replaceFirst("doubted,\\w+", "supported,directed_influence"));
+    Files.writeString(effects, Files.readString(effects).replaceFirst("unchecked,\\w+", "supported,confirmed"));
     try (Browser page = report(copy)) {
       assertThat(text(page, "releases")).contains("0.6.0 (fold1-seed1)", Release.version() + " (fold2-seed1)");
       assertThat(text(page, "folds")).contains("0.6.0", Release.version());
       assertThat(text(page, "page")).containsOnlyOnce("Several releases");
       assertThat(text(page, "disagreement")).contains("differ in 1 of 1 effect");
-      assertThat(text(page, "effects")).contains("disagree on the verdict", "consistent with the recording", "(1 of 2)");
+      assertThat(text(page, "effects")).contains("disagree on the verdict", "confirmed by perturbation trials", "(1 of 2)");
     }
   }
 

@@ -98,7 +98,7 @@ public final class EarlierResults {
   }
 
   /** The content of a file; no fields if it does not exist. */
-  private static ObjectNode read(Path file) {
+  static ObjectNode read(Path file) {
     try {
       return Files.exists(file) ? JsonFields.parse(file, Files.readString(file)).node() : JsonNodeFactory.instance.objectNode();
     } catch (IOException e) {

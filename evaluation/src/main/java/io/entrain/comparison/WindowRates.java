@@ -10,20 +10,24 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The rates of all neurons in some trials of a task, at the time of a stimulation. They are NaN where a neuron was not observed. */
-final class WindowRates {
+/** The rates of all neurons in some trials of a task, in a period. They are NaN where a neuron was not observed. */
+public final class WindowRates {
   private final List<double[]> trialsHz = new ArrayList<>();
   private final List<Estimate> meansHz;
 
   WindowRates(SpikeTrains spikes, int task, Stimulation stimulation, Predicate<Trial> chosen) {
-    double seconds = (stimulation.toMs() - stimulation.fromMs()) / 1000;
+    this(spikes, task, stimulation.fromMs(), stimulation.toMs(), chosen);
+  }
+
+  public WindowRates(SpikeTrains spikes, int task, double fromMs, double toMs, Predicate<Trial> chosen) {
+    double seconds = (toMs - fromMs) / 1000;
     for (Trial trial : spikes.select(chosen.and(each -> each.task() == task)).trials()) {
       double[] own = new double[spikes.neurons()];
       for (int spike = 0; spike < trial.neurons().length; spike++) {
-        boolean during = trial.timesMs()[spike] >= stimulation.fromMs() && trial.timesMs()[spike] < stimulation.toMs();
+        boolean during = trial.timesMs()[spike] >= fromMs && trial.timesMs()[spike] < toMs;
         own[trial.neurons()[spike]] += during ? trial.count(spike) / seconds : 0;
       }
-      Arrays.setAll(own, neuron -> trial.observes(neuron, stimulation.fromMs(), stimulation.toMs()) ? own[neuron] : Double.NaN);
+      Arrays.setAll(own, neuron -> trial.observes(neuron, fromMs, toMs) ? own[neuron] : Double.NaN);
       trialsHz.add(own);
     }
     meansHz = IntStream.range(0, spikes.neurons())
@@ -34,12 +38,25 @@ final class WindowRates {
     return trialsHz.size();
   }
 
-  double meanHz(int neuron) {
+  public double meanHz(int neuron) {
     return meansHz.get(neuron).mean();
   }
 
   double errorHz(int neuron) {
     return meansHz.get(neuron).error();
+  }
+
+  /** The mean rate of some neurons in each trial. The trials in which a neuron was observed stand for the others, too. */
+  public double[] ofGroupHz(int[] neurons) {
+    double[] groupHz = new double[trials()];
+    for (int neuron : neurons) {
+      double weight = (double) trials() / trialsHz.stream().filter(own -> !Double.isNaN(own[neuron])).count();
+      for (int trial = 0; trial < groupHz.length; trial++) {
+        double deviationHz = trialsHz.get(trial)[neuron] - meanHz(neuron);
+        groupHz[trial] += (meanHz(neuron) + (Double.isNaN(deviationHz) ? 0 : weight * deviationHz)) / neurons.length;
+      }
+    }
+    return groupHz;
   }
 
   /** The standard error of the sum of some mean rates. It comes from whole trials, because neurons fluctuate together. */

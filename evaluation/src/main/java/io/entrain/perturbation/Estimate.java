@@ -27,6 +27,19 @@ public record Estimate(double mean, double error) {
     return new Estimate(estimates.stream().mapToDouble(Estimate::mean).sum() / estimates.size(), Math.sqrt(squares) / estimates.size());
   }
 
+  /** The same with weights. */
+  public static Estimate average(List<Estimate> estimates, int[] weights) {
+    double total = Arrays.stream(weights).sum();
+    double mean = 0;
+    double variance = 0;
+    for (int i = 0; i < weights.length; i++) {
+      double share = weights[i] / total;
+      mean += share * estimates.get(i).mean;
+      variance += share * share * estimates.get(i).error * estimates.get(i).error;
+    }
+    return new Estimate(mean, Math.sqrt(variance));
+  }
+
   /** Whether the mean is more than three standard errors from 0. */
   public boolean isBeyondErrors() {
     return Math.abs(mean) > ERRORS * error;

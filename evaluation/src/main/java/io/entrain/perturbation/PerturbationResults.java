@@ -1,9 +1,11 @@
 package io.entrain.perturbation;
 
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.experiment.SynapseCut;
 import io.entrain.metrics.RecordedUnits;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
@@ -12,13 +14,14 @@ import java.util.stream.IntStream;
  * What a perturbation did to a network.
  *
  * @param perturbed the neurons that it acted on, and their mean rate without it; those of a control set have nearly the same
- * @param synapses number of synapses that were cut
+ * @param cut the synapses that were cut
+ * @param synapses their number
  * @param trials number of pairs of trials of each task
  * @param weights the weights that were tested
  * @param bins the bins of all results over time
  * @param groups the effects that get a verdict
+ * @param sessions the units of each session, if they have this column
  * @param recovery how much of the difference between the tasks is left
- * @param recoveryDraws the same at the end of the trial, for random sets of neurons in place of a percentage of them
  * @param timeJump the trials that go on at another time; only networks with pulses are checked
  * @param whyUntrained sentences that say why training has not prepared the network for the changed inputs
  * @param recordedNeurons the number of neurons, the first ones, that are not hidden
@@ -26,6 +29,7 @@ import java.util.stream.IntStream;
 public record PerturbationResults(
     PerturbationChoice choice,
     NeuronSet perturbed,
+    Optional<SynapseCut> cut,
     int synapses,
     List<NeuronSet> controls,
     int trials,
@@ -34,8 +38,8 @@ public record PerturbationResults(
     TimeBins bins,
     List<TaskEffects> tasks,
     List<GroupEffect> groups,
+    Map<String, int[]> sessions,
     Recovery recovery,
-    List<Double> recoveryDraws,
     Optional<TimeJump> timeJump,
     Optional<String> whyUntrained,
     int recordedNeurons) {

@@ -55,8 +55,8 @@ import java.util.stream.Stream;
  *     sets, 3)</td><td>where the activity lies between the other task (0) and this one (1), and its standard error</td></tr>
  * <tr><td>{@code nearer_other_alone}, {@code nearer_other_changed} (tasks, sets)</td><td>share of trials that end nearer to any other
  *     task</td></tr>
- * <tr><td>{@code recovery_course}, {@code recovery_course_error} (bins), {@code recovery} (2)</td><td>the {@link Recovery} in each bin, its
- *     standard error, and both at the end of the trial</td></tr>
+ * <tr><td>{@code recovery_course}, {@code recovery_course_error} (bins), {@code recovery}, {@code recovery_period_ms} (2)</td><td>the
+ *     {@link Recovery} in each bin, its standard error, both in its final period, and this period</td></tr>
  * <tr><td>{@code recovery_draws} (draws), {@code time_jump} (2)</td><td>if there are any: the recovery for random sets of neurons, and the
  *     share and the lag of a {@link TimeJump}</td></tr>
  * </table>
@@ -134,14 +134,21 @@ public final class PerturbationResultsFile {
    * The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks.
    *
    * @param recovery the {@link Recovery} in each bin; empty if it is not defined
-   * @param finalRecovery the same at the end of the trial, and its standard error; empty if it is not defined
+   * @param finalRecovery the same in its final period, and its standard error; empty if it is not defined
+   * @param recoveryPeriodMs the beginning and the end of this period; empty if they are not known
    */
-  public record MeanTimeCourse(double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery, double[] finalRecovery) {}
+  public record MeanTimeCourse(
+      double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery, double[] finalRecovery, double[] recoveryPeriodMs) {}
+
+  /** Another file of the perturbation that has this table of verdicts. */
+  public static Path beside(Path verdicts, String ending) {
+    String name = String.valueOf(verdicts.getFileName());
+    return verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ending);
+  }
 
   /** Reads the mean time course that belongs to a table with verdicts; empty if its file is missing. */
   public static Optional<MeanTimeCourse> meanTimeCourse(Path verdicts) {
-    String name = String.valueOf(verdicts.getFileName());
-    Path path = verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ENDING);
+    Path path = beside(verdicts, ENDING);
     if (!Files.exists(path)) {
       return Optional.empty();
     }
@@ -153,7 +160,8 @@ public final class PerturbationResultsFile {
       return Optional.of(
           new MeanTimeCourse(
               timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins),
-              recovers ? file.doubles("recovery_course") : new double[0], recovers ? file.doubles("recovery") : new double[0]));
+              recovers ? file.doubles("recovery_course") : new double[0], recovers ? file.doubles("recovery") : new double[0],
+              recovers && file.exists("recovery_period_ms") ? file.doubles("recovery_period_ms") : new double[0]));
     }
   }
 
@@ -211,8 +219,8 @@ public final class PerturbationResultsFile {
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
     int neurons = results.ratesHz().length;
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
-    if (!results.recoveryDraws().isEmpty()) {
-      writer.doubles("recovery_draws", results.recoveryDraws().stream().mapToDouble(Double::doubleValue).toArray());
+    if (!results.recovery().draws().isEmpty()) {
+      writer.doubles("recovery_draws", results.recovery().draws().stream().mapToDouble(Double::doubleValue).toArray());
     }
     results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
     results.weights().addTo(writer)
@@ -246,6 +254,7 @@ public final class PerturbationResultsFile {
         .doubles("recovery_course", results.recovery().course().stream().mapToDouble(Estimate::mean).toArray())
         .doubles("recovery_course_error", results.recovery().course().stream().mapToDouble(Estimate::error).toArray())
         .doubles("recovery", new double[] {results.recovery().atEnd().mean(), results.recovery().atEnd().error()})
+        .doubles("recovery_period_ms", new double[] {results.recovery().fromMs(), results.recovery().toMs()})
         .write(file(directory, results.choice()));
   }
 

@@ -21,6 +21,7 @@ import io.entrain.metrics.SpikeTotals;
 import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects.Members;
+import io.entrain.recording.SessionPart;
 import io.entrain.simulation.NeuronPerturbation;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.training.LocalExperiment;
@@ -34,6 +35,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * noise, stimulus and initial state. The trials without it are those of a test of the network.
  */
 public final class PerturbationRunner {
-  /** The recovery from a percentage of the neurons is repeated for this number of random sets, each with a fraction of the trials. */
+  /** The recovery from a percentage of the neurons is that of this number of random sets, each with a fraction of the trials. */
   private static final int DRAWS = 8;
   private static final double DRAW_TRIAL_FRACTION = 0.2;
 
@@ -70,7 +72,8 @@ public final class PerturbationRunner {
   private final AtomicInteger done = new AtomicInteger();
   private int total;
 
-  private PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
+  public PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
+    opened.directory().loaded().notes().forEach(progress::warn);
     intact = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
     directory = opened.directory().path();
     destination = Objects.requireNonNullElse(options.folder(), directory);
@@ -83,19 +86,9 @@ public final class PerturbationRunner {
     this.progress = progress;
   }
 
-  /**
-   * Tests perturbations one after the other, and writes a file with the results of each. All are checked before the first trial.
-   *
-   * @param results receives the results of each perturbation as soon as they are complete
-   */
-  public static void run(
-      LocalExperiment experiment,
-      List<PerturbationChoice> choices,
-      PerturbationOptions options,
-      ProgressListener progress,
-      Consumer<PerturbationResults> results) {
-    experiment.directory().loaded().notes().forEach(progress::warn);
-    new PerturbationRunner(experiment, options, progress).run(choices, results);
+  /** The network without any perturbation. */
+  public TestedNetwork network() {
+    return intact;
   }
 
   /**
@@ -130,7 +123,12 @@ public final class PerturbationRunner {
     }
   }
 
-  private void run(List<PerturbationChoice> choices, Consumer<PerturbationResults> results) {
+  /**
+   * Tests perturbations one after the other, and writes a file with the results of each. All are checked before the first trial.
+   *
+   * @param results receives the results of each perturbation as soon as they are complete
+   */
+  public void run(List<PerturbationChoice> choices, Consumer<PerturbationResults> results) {
     AttributeTable attributes = NeuronAttributes.read(directory, neurons);
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     List<PlannedPerturbation> planned =
@@ -139,7 +137,6 @@ public final class PerturbationRunner {
     int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     List<List<PlannedPerturbation>> groups = sharingReferences(planned, trials);
     total = trials * (2 * groups.size() + planned.size() * (1 + options.controls()));
-    total += DRAWS * drawTrials() * experiment.tasks().size() * (int) planned.stream().filter(each -> each.needsDraws(experiment)).count();
     int index = 0;
     for (List<PlannedPerturbation> group : groups) {
       List<Steps> periods = group.stream().map(Steps::of).distinct().toList();
@@ -207,7 +204,7 @@ public final class PerturbationRunner {
       BitSet set = sets.draw(control);
       controls.add(NeuronSet.of(set, ratesHz, units));
       List<TrialPairs> responses =
-          reference.pairs(respond(network, bins, options.trials(), new Change(List.of(), perturbation.of(set, neurons)), null));
+          reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, neurons)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
     List<Members> groups = perturbation.groups(attributes, units);
@@ -221,36 +218,30 @@ public final class PerturbationRunner {
           effects.get(task).halfTimeMs(bins), TaskEffects.groups(ofTask, groups),
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
-    Recovery recovery = Recovery.of(bins, reference.other(), reference.trials(), changed, units.count());
+    RecoveryMeter meter =
+        new RecoveryMeter(bins, reference.other(), reference.trials(), units.count(), perturbation.isFollowedByCue(experiment));
+    Recovery recovery = meter.isDefined() && perturbation.isShare() ? meter.ofDraws(draws(perturbation, bins)) : meter.of(changed);
+    Map<String, int[]> sessions = units.select(attributes).groups(SessionPart.COLUMN);
     Optional<TimeJump> jump = PlannedPerturbation.keepsTime(experiment)
         ? TimeJump.of(bins, reference.other(), reference.trials(), changed)
         : Optional.empty();
     return new PerturbationResults(
-        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), cutSynapses, controls, options.trials(),
-        network.weightsId(),
-        config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, attributes, units),
-        recovery, recoveryDraws(perturbation, reference, recovery), jump, perturbation.whyUntrained(experiment), units.count());
+        perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), perturbation.cut(), cutSynapses, controls,
+        options.trials(), network.weightsId(), config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, sessions, units),
+        sessions, recovery, jump, perturbation.whyUntrained(experiment), units.count());
   }
 
-  private int drawTrials() {
-    return (int) Math.ceil(DRAW_TRIAL_FRACTION * options.trials());
-  }
-
-  private List<Double> recoveryDraws(PlannedPerturbation perturbation, Reference reference, Recovery recovery) {
-    if (!perturbation.needsDraws(experiment)) {
-      return List.of();
-    }
-    if (!recovery.isDefined()) {
-      progress.advanced("trials", done.addAndGet(DRAWS * drawTrials() * experiment.tasks().size()), total);
-      return List.of();
-    }
-    List<Double> recoveries = new ArrayList<>();
+  /** The draws take turns with the trials, so that the spread between them includes the noise. */
+  private List<RecoveryMeter.Draw> draws(PlannedPerturbation perturbation, TimeBins bins) {
+    int trials = (int) Math.ceil(DRAW_TRIAL_FRACTION * options.trials());
+    total += DRAWS * trials * experiment.tasks().size();
+    List<RecoveryMeter.Draw> draws = new ArrayList<>();
     for (int draw = 0; draw < DRAWS; draw++) {
       Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), neurons));
-      List<List<TrialResponse>> changed = respond(intact, reference.bins(), drawTrials(), change, null);
-      recoveries.add(Recovery.meanAtEnd(reference.bins(), reference.other(), reference.trials(), changed, units.count()));
+      int first = draw % (options.trials() / trials) * trials;
+      draws.add(new RecoveryMeter.Draw(first, byTask(simulate(intact, List.of(bins), first, trials, change, null), 0)));
     }
-    return recoveries;
+    return draws;
   }
 
   /**
@@ -266,7 +257,7 @@ public final class PerturbationRunner {
     Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), neurons));
     SpikeFormat format = options.spikes();
     if (format == null) {
-      return respond(network, bins, options.trials(), change, null);
+      return respond(network, bins, change, null);
     }
     Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
     Directories.create(folder);
@@ -276,7 +267,7 @@ public final class PerturbationRunner {
     TimeConfig time = config.time();
     try (SpikeLog log = new SpikeLog(file, options.trials() * experiment.tasks().size(), all, time.steps(), time.dtMs())) {
       Spikes spikes = new Spikes(log, experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList());
-      List<List<TrialResponse>> responses = respond(network, bins, options.trials(), change, spikes);
+      List<List<TrialResponse>> responses = respond(network, bins, change, spikes);
       List<InputBalance> balances = network.balances(spikes.totals());
       SpikeFile.Origin origin =
           new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, units, false);
@@ -288,9 +279,9 @@ public final class PerturbationRunner {
   /** Where the spikes of trials go. */
   private record Spikes(SpikeLog log, List<SpikeTotals> totals) {}
 
-  /** Simulates the first {@code count} trials of each task. Returns the responses, [task][trial]. */
-  private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, int count, Change change, @Nullable Spikes spikes) {
-    return byTask(simulate(network, List.of(bins), 0, count, change, spikes), 0);
+  /** Simulates the trials of the pairs. Returns the responses, [task][trial]. */
+  private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, Change change, @Nullable Spikes spikes) {
+    return byTask(simulate(network, List.of(bins), 0, options.trials(), change, spikes), 0);
   }
 
   /** The responses in one set of bins, [task][trial], from the result of {@link #simulate}. */

@@ -11,6 +11,7 @@ import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.experiment.TaskTables;
 import io.entrain.input.EventPulses;
+import io.entrain.linalg.RealArray;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
@@ -23,6 +24,7 @@ import io.entrain.simulation.NeuronPerturbation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,9 @@ record PlannedPerturbation(
     PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last) {
   /** The default of {@code stim_off}. */
   private static final double MAX_REST_MS = 1000;
+
+  /** A pulse that all tasks share comes at slightly different times, so the end of a perturbation or of the trial can cut it unequally. */
+  private static final double MAX_PULSE_DIFFERENCE = 0.5;
 
   /**
    * Finds neurons and steps.
@@ -162,10 +167,33 @@ record PlannedPerturbation(
     return EventPulses.areInputsOf(experiment.config());
   }
 
-  /** Whether its neurons are an arbitrary share of a network with pulses, and a recovery can follow, which may depend on this choice. */
-  boolean needsDraws(Experiment experiment) {
-    return keepsTime(experiment) && !neurons.isEmpty() && ChoosableNeurons.isShare(choice.change().condition())
-        && experiment.tasks().size() > 1 && last < experiment.config().time().steps();
+  /** Whether its neurons are an arbitrary share of the network, on whose choice a recovery may depend. */
+  boolean isShare() {
+    return !neurons.isEmpty() && ChoosableNeurons.isShare(choice.change().condition());
+  }
+
+  /** Whether the stimulus or the feed-forward neurons tell the tasks apart after it has ended. */
+  boolean isFollowedByCue(Experiment experiment) {
+    TimeConfig time = experiment.config().time();
+    if (last < time.stimOffStep() && time.stimulusRows() > 0) {
+      return true;
+    }
+    double tolerance = keepsTime(experiment) ? MAX_PULSE_DIFFERENCE : 0;
+    for (int input = 0; input < experiment.config().population().feedForward(); input++) {
+      DoubleSummaryStatistics totals = new DoubleSummaryStatistics();
+      for (TaskTables task : experiment.tasks()) {
+        RealArray[] rows = task.feedForwardRates().rows();
+        double total = 0;
+        for (int row = time.feedForwardRow(last + 1); row < rows.length; row++) {
+          total += rows[row].get(input);
+        }
+        totals.accept(total);
+      }
+      if (totals.getMax() - totals.getMin() > tolerance * totals.getMax()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** As many neurons as it has, drawn at random. The number of the draw, from 0, determines which. */

@@ -69,8 +69,13 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
 
   /** The first of the bins in which a trial ends, the last {@value #END_MS} ms. */
   int beginOfEnd() {
-    double begin = edgeMs(count()) - END_MS - dtMs / 2;
-    return IntStream.range(0, count()).filter(bin -> edgeMs(bin) > begin).findFirst().orElse(count() - 1);
+    return beginOfEnd(count());
+  }
+
+  /** The same for a trial that would end before this bin. */
+  int beginOfEnd(int end) {
+    double begin = edgeMs(end) - END_MS - dtMs / 2;
+    return IntStream.range(0, end).filter(bin -> edgeMs(bin) > begin).findFirst().orElse(end - 1);
   }
 
   /** Edge {@code index} of the bins, ms after the end of the stimulus. */

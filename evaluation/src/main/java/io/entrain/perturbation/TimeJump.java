@@ -28,7 +28,7 @@ public record TimeJump(double share, double aheadMs) {
   /** Fewer trials than this fraction are not reported. */
   private static final double MIN_SHARE = 0.1;
 
-  /** Looks for a jump. The trials are those of {@link Recovery#of}. */
+  /** Looks for a jump. The trials are those of a {@link RecoveryMeter}. */
   static Optional<TimeJump> of(
       TimeBins bins, List<List<TrialResponse>> other, List<List<TrialResponse>> alone, List<List<TrialResponse>> changed) {
     if (bins.after() == bins.count()) {

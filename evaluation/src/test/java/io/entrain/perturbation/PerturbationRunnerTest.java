@@ -35,9 +35,8 @@ class PerturbationRunnerTest {
 
   private PerturbationResults test(Change change, Double fromMs, Double toMs, PerturbationOptions options) {
     List<PerturbationResults> results = new ArrayList<>();
-    PerturbationRunner.run(
-        LocalExperiment.open(directory), List.of(new PerturbationChoice("", change, fromMs, toMs)), options, ProgressListener.NONE,
-        results::add);
+    new PerturbationRunner(LocalExperiment.open(directory), options, ProgressListener.NONE)
+        .run(List.of(new PerturbationChoice("", change, fromMs, toMs)), results::add);
     return results.getFirst();
   }
 
@@ -152,7 +151,8 @@ class PerturbationRunnerTest {
         new PerturbationChoice("", new Change.Drive("50%", 0.2), 20.0, 90.0));
     AtomicInteger simulated = new AtomicInteger();
 
-    PerturbationRunner.run(LocalExperiment.open(directory), choices, pairs(3, 2), (_, _, _) -> simulated.incrementAndGet(), _ -> {});
+    new PerturbationRunner(LocalExperiment.open(directory), pairs(3, 2), (_, _, _) -> simulated.incrementAndGet())
+        .run(choices, _ -> {});
 
     assertThat(simulated).hasValue(3 * (2 + choices.size()));
     for (PerturbationChoice choice : choices) {

@@ -49,40 +49,14 @@ public final class CouplingWeights {
    * @param warnings receives a sentence if loops are weakened
    */
   public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain, Consumer<String> warnings) {
-    Limited limited = limited(couplings, transfers, maxLoopGain);
-    LoopGain loops = limited.loops;
-    if (loops.weakenedNeurons() > 0) {
-      warnings.accept(
-          String.format(
-              Locale.ROOT,
-              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
-                  + "effects of perturbations that these loops amplify will tend to be too small",
-              loops.weakenedNeurons(), transfers.length, limited.estimatedGain, loops.value()));
-    }
-    return limited.weights;
-  }
-
-  /** What the limit on the loop gain does to the couplings. */
-  public static WeakenedLoops weakenedLoops(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain) {
-    return new WeakenedLoops(
-        couplings.incoming().map((to, _, coupling) -> variationLimit(couplings, to) * coupling),
-        limited(couplings, transfers, maxLoopGain).loops.factors(), couplings.tauMs());
-  }
-
-  private record Limited(SparseMatrix weights, LoopGain loops, double estimatedGain) {}
-
-  private static double variationLimit(Couplings couplings, int neuron) {
-    return Math.min(1, MAX_VARIATION * couplings.ratesHz()[neuron] / couplings.deviationsHz()[neuron]);
-  }
-
-  private static Limited limited(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain) {
     int neurons = transfers.length;
     int[][] sources = couplings.incoming().columns();
     double[][] weights = new double[neurons][];
     double[][] gains = new double[neurons][];
     Parallel.forEach(neurons, to -> {
       double rateHz = couplings.ratesHz()[to];
-      double scale = variationLimit(couplings, to) / slope(rateHz, transfers[to]);
+      double variationLimit = Math.min(1, MAX_VARIATION * rateHz / couplings.deviationsHz()[to]);
+      double scale = variationLimit / slope(rateHz, transfers[to]);
       weights[to] = Arrays.stream(couplings.incoming().values()[to]).map(coupling -> scale * coupling).toArray();
       double minSlope = maxLoopGain.atRecordedRates / maxLoopGain.atHighRates * slope(MAX_RATE_HZ, transfers[to]);
       // A loop is strongest when its neurons fire together, as in a response or a burst.
@@ -99,7 +73,15 @@ public final class CouplingWeights {
         weights[to][i] *= loops.factors()[to][i];
       }
     }
-    return new Limited(new SparseMatrix(sources, weights), loops, estimated);
+    if (loops.weakenedNeurons() > 0) {
+      warnings.accept(
+          String.format(
+              Locale.ROOT,
+              "the couplings among %d of the %d neurons are weakened from a loop gain of %.2f to %.2f, so that the network is stable; "
+                  + "effects of perturbations that these loops amplify will tend to be too small",
+              loops.weakenedNeurons(), neurons, estimated, loops.value()));
+    }
+    return new SparseMatrix(sources, weights);
   }
 
   /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */

@@ -132,16 +132,6 @@ final class ExpectedCounts {
     return components.stream().anyMatch(component -> component.ofTrial[trial] != 0);
   }
 
-  /** The fluctuations of a weighted sum of the neurons in the fitted trials, {@code [trial][bin]}. */
-  double[][] fluctuations(double[] weights) {
-    List<double[]> responses = components.stream().map(component -> component.counts.weightedSum(weights, trials.bins())).toList();
-    return Arrays.stream(fittedTrials()).mapToObj(trial -> {
-      double[] sum = trials.counts().get(trial).weightedSum(weights, trials.bins());
-      IntStream.range(0, responses.size()).forEach(i -> Vectors.addScaled(sum, responses.get(i), -components.get(i).ofTrial[trial]));
-      return sum;
-    }).toArray(double[][]::new);
-  }
-
   /** Spikes of a neuron in the bins of a trial, less those that are expected. */
   double[] fluctuation(int trial, int neuron) {
     double[] counts = new double[trials.bins()];

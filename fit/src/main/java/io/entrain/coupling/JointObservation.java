@@ -118,11 +118,6 @@ final class JointObservation {
     return ofTrial[trial].get(neuron);
   }
 
-  /** Number of trials in which any neuron was observed. */
-  int trials() {
-    return (int) Arrays.stream(ofTrial).filter(neurons -> !neurons.isEmpty()).count();
-  }
-
   /** Number of trials in which both neurons were observed, which may be the same one. */
   int together(int one, int other) {
     int count = complete ? strata.length : 0;

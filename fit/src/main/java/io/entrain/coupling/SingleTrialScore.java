@@ -1,8 +1,10 @@
 package io.entrain.coupling;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 /**
  * How well weights predict single trials that were held out: correlation of the fluctuations of a neuron with those that follow from the
@@ -24,6 +26,8 @@ public record SingleTrialScore(double network, double chance, double couplings, 
   /** How many times its factor control the score must be. */
   private static final double MIN_RATIO_TO_FACTORS = 1.1;
 
+  private static final double STANDARD_ERRORS = 2;
+
   /** A score without the factor control. */
   public SingleTrialScore(double network, double chance, double couplings) {
     this(network, chance, couplings, Double.NaN);
@@ -34,35 +38,58 @@ public record SingleTrialScore(double network, double chance, double couplings, 
     this(network, chance, couplings, factors, Double.NaN);
   }
 
-  /** The score that the weights must reach. */
+  /** A stored score. Numbers that it lacks are not known. */
+  public static SingleTrialScore of(JsonNode json) {
+    ToDoubleFunction<String> number = name -> json.path(name).asDouble(Double.NaN);
+    return new SingleTrialScore(
+        number.applyAsDouble("network"), number.applyAsDouble("chance"), number.applyAsDouble("couplings"),
+        number.applyAsDouble("factors"), number.applyAsDouble("error"));
+  }
+
+  /** The score that the weights must exceed by two standard errors. */
   @JsonProperty(value = "threshold", access = JsonProperty.Access.READ_ONLY)
   public double threshold() {
     return Math.max(Math.max(NEEDED * couplings, MIN_RATIO_TO_CHANCE * chance), Double.isNaN(factors) ? 0 : MIN_RATIO_TO_FACTORS * factors);
+  }
+
+  /** The score beyond which the weights pass; NaN if the error is not known. */
+  @JsonProperty(value = "needed", access = JsonProperty.Access.READ_ONLY)
+  public double needed() {
+    return threshold() + STANDARD_ERRORS * error;
   }
 
   /** The rule of the check and the certainty of its result, in sentences for people. */
   @JsonProperty(value = "rule", access = JsonProperty.Access.READ_ONLY)
   public String rule() {
     String rule = String.format(
-        Locale.ROOT, "The check needs r = %.3f, the largest of %s times the shuffle control, %s times the factor control and %s times the "
-            + "score of the couplings.",
+        Locale.ROOT, "The check needs two standard errors more than r = %.3f, the largest of %s times the shuffle control, %s times the "
+            + "factor control and %s times the score of the couplings.",
         threshold(), MIN_RATIO_TO_CHANCE, MIN_RATIO_TO_FACTORS, NEEDED);
     double distance = Math.abs(network - threshold());
     return Double.isNaN(error)
         ? rule
         : rule + String.format(
             Locale.ROOT, " The weights are %.3f \u00b1 %.3f (s.e. over trials) %s it%s.", distance, error,
-            isDetermined() ? "above" : "below",
-            distance < 2 * error ? ", so more trials could change the result" : "");
+            network >= threshold() ? "above" : "below",
+            distance < STANDARD_ERRORS * error ? ", so more trials could change the result" : "");
+  }
+
+  /** Why the weights do not pass, as a clause. */
+  public String shortfall() {
+    String rival;
+    if (network >= threshold()) {
+      rival = String.format(Locale.ROOT, "which is not clearly above the threshold of %.3f", threshold());
+    } else if (resemblesSharedInput()) {
+      rival = String.format(Locale.ROOT, "but shared factors without any connection reach %.3f", factors);
+    } else {
+      rival = String.format(Locale.ROOT, "shuffled ones with %.3f, and couplings from the recording with %.3f", chance, couplings);
+    }
+    return String.format(Locale.ROOT, "they predict single trials with r = %.3f, %s", network, rival);
   }
 
   /** Whether the score fails only because shared factors alone predict about as well. */
   public boolean resemblesSharedInput() {
-    return matchesCouplings() && network < MIN_RATIO_TO_FACTORS * factors;
-  }
-
-  private boolean matchesCouplings() {
-    return network >= NEEDED * couplings && exceedsChance();
+    return network >= NEEDED * couplings && exceedsChance() && network < MIN_RATIO_TO_FACTORS * factors;
   }
 
   /** Whether the score is clearly above that of the shuffle control. */
@@ -70,9 +97,9 @@ public record SingleTrialScore(double network, double chance, double couplings, 
     return network >= MIN_RATIO_TO_CHANCE * chance;
   }
 
-  /** Whether the recording has determined the weights, without which they do not say what a perturbation does. */
+  /** Whether the weights pass the connectivity check. */
   public boolean isDetermined() {
-    return matchesCouplings() && !resemblesSharedInput();
+    return network >= threshold();
   }
 
   /** The mean of the scores of several sessions. */

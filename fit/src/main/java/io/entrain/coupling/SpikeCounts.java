@@ -140,17 +140,6 @@ record SpikeCounts(int[] offsets, int[] bins, double[] counts) {
     return new SpikeCounts(offsets, bins, Arrays.stream(counts).map(count -> count * count).toArray());
   }
 
-  /** The sum over the neurons of their counts times their weights, for each bin. */
-  double[] weightedSum(double[] weights, int length) {
-    double[] sum = new double[length];
-    for (int neuron = 0; neuron < neurons(); neuron++) {
-      for (int i = offsets[neuron]; i < offsets[neuron + 1]; i++) {
-        sum[bins[i]] += weights[neuron] * counts[i];
-      }
-    }
-    return sum;
-  }
-
   /** Adds the counts, multiplied by a factor, to those in {@code dense[neuron][bin]}. */
   void addTo(double[][] dense, double factor) {
     addTo(dense, _ -> factor);

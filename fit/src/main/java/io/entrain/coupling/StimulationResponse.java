@@ -19,6 +19,7 @@ public final class StimulationResponse {
   private static final double TRANSFER_EXPONENT = 3;
 
   private final Stimulation stimulation;
+  private final List<Stimulation> tasks;
 
   /** For each trial, the rate of each neuron less its mean in the undisturbed trials of the same condition, 1/ms. */
   private final List<double[]> trials = new ArrayList<>();
@@ -39,7 +40,8 @@ public final class StimulationResponse {
     baselineSums = new double[all.neurons()];
     from = stimulation.firstRow(SpikeCounts.BIN_MS, all.bins());
     to = stimulation.endRow(SpikeCounts.BIN_MS, all.bins());
-    tasks.stream().filter(task -> all.ofTask(task.undisturbed()).length > 0).forEach(task -> add(all, task));
+    this.tasks = tasks.stream().filter(task -> all.ofTask(task.undisturbed()).length > 0).toList();
+    this.tasks.forEach(task -> add(all, task));
   }
 
   /** The responses to all stimulations that have at least two trials. {@code recording}: also the undisturbed trials. */
@@ -84,6 +86,11 @@ public final class StimulationResponse {
   /** The stimulation, as it was in one of its tasks. */
   public Stimulation stimulation() {
     return stimulation;
+  }
+
+  /** The stimulation in each condition that also has undisturbed trials. */
+  public List<Stimulation> tasks() {
+    return tasks;
   }
 
   /** The change of the mean rate of some neurons. The error includes that of the undisturbed trials. */

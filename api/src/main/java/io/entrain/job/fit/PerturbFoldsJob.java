@@ -48,9 +48,9 @@ public final class PerturbFoldsJob {
       @JsonIgnore UnitNames units) {}
 
   /**
-   * The {@link Recovery} with which the trials of a perturbation end in each fit.
+   * The {@link Recovery} after a perturbation in each fit.
    *
-   * @param draws the recoveries for random sets of neurons, fit after fit; empty unless a percentage of a network with pulses is perturbed
+   * @param draws the recoveries for random sets of neurons, fit after fit; empty unless a percentage of the neurons is perturbed
    */
   public record Recoveries(String perturbation, List<Estimate> fits, List<Double> draws) {}
 
@@ -124,7 +124,7 @@ public final class PerturbFoldsJob {
     return Optional.of(
         new Recoveries(
             fits.getFirst().choice().change().text(), fits.stream().map(each -> each.recovery().atEnd()).toList(),
-            fits.stream().flatMap(each -> each.recoveryDraws().stream()).toList()));
+            fits.stream().flatMap(each -> each.recovery().draws().stream()).toList()));
   }
 
   private static boolean isComplete(Fit fit) {

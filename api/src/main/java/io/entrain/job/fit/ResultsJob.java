@@ -67,9 +67,12 @@ public final class ResultsJob {
       return EarlierResults.studySummary(directory);
     }
     String stem = stem(result.toString());
-    boolean reviewed = stem.equals(result.toString()) || Files.exists(directory.resolve(stem + ".json"));
-    return reviewed || !result.startsWith(PerturbationResultsFile.FOLDER)
-        ? Optional.empty()
+    if (stem.equals(result.toString()) || !result.startsWith(PerturbationResultsFile.FOLDER)) {
+      return Optional.empty();
+    }
+    Path review = directory.resolve(stem + ".json");
+    return Files.exists(review)
+        ? EarlierVerdicts.review(review)
         : Optional.of(
             EarlierVerdicts.review(
                 rows(directory.resolve(stem + PerturbationResultsFile.VERDICTS_SUFFIX)), rows(directory.resolve(stem + "-sessions.csv"))));

@@ -127,7 +127,7 @@ class ParadoxicalLightIT {
     assertThat(weightsFromInterneurons()).allMatch(weight -> weight < 0);
     assertLearnedAsACurrent(result, 0.6, 1);
     assertThat(scores(result).getLast().text()).contains("outside of the learned doses", "paradoxical: the stimulated neurons fire less");
-    assertThat(verdicts(Perturbation.silence(INTERNEURONS))).extracting(EffectVerdict::verdict).containsOnly(Verdict.DOUBTED);
+    assertThat(verdicts(Perturbation.silence(INTERNEURONS))).extracting(EffectVerdict::reason).containsOnly(Reason.NO_TRIALS);
     assertThat(StimulationScore.read(List.of(network()))).isEqualTo(scores(result));
   }
 
@@ -156,7 +156,7 @@ class ParadoxicalLightIT {
     assertThat(likeTheLight.getLast().changeHz()).isCloseTo(scores.getFirst().networkHz(), within(1.0));
     List<EffectVerdict> opposite = drive(-scores.getFirst().current());
     assertThat(sign * opposite.getLast().changeHz()).isPositive();
-    assertThat(opposite).extracting(EffectVerdict::verdict).containsOnly(Verdict.DOUBTED);
+    assertThat(opposite).extracting(EffectVerdict::reason).containsOnly(Reason.NO_TRIALS);
   }
 
   /** After the training. */

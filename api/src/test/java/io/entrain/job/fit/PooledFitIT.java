@@ -10,6 +10,7 @@ import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.InitOptions;
 import io.entrain.Perturbation;
+import io.entrain.PerturbationEffect;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.fit.FitSpec;
@@ -109,7 +110,7 @@ class PooledFitIT {
     ConversionResult study = Entrain.convertSessions(table, folder.resolve("study.h5"), ConvertOptions.defaults().folds(3));
     assertThat(fit("network", study, 10, 2).singleTrials().orElseThrow().isDetermined()).isTrue();
     List<EffectVerdict> effects = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").during(100, 300)).verdicts();
-    assertThat(effects).extracting(EffectVerdict::reason).containsExactly(Reason.POOLED_SESSIONS, Reason.NOT_RECORDED_TOGETHER);
+    assertThat(effects).extracting(EffectVerdict::reason).containsExactly(Reason.NO_TRIALS, Reason.NOT_RECORDED_TOGETHER);
     assertThat(effects.getFirst().changeHz()).isLessThan(-1);
     assertThat(effects.getLast().changeHz()).isZero();
   }
@@ -143,6 +144,30 @@ class PooledFitIT {
     assertThat(effects).extracting(row -> row.session() + " " + row.effect().group() + " " + row.effect().learned())
         .containsExactly("b driven true", "a others false", "b others true", "c others false");
     assertThat(effects.get(2).effect().changeHz()).isLessThan(-6);
+  }
+
+  /** In the sessions with light, the others lose 12 and 8 Hz. */
+  @Test
+  void shouldPoolAnEffectOverTheSessionsThatCanShowIt() {
+    Path stimulations = data.table("light", "name,trials,units,from,to,direction", List.of("light,side == 'on',id < 3,200ms,400ms,inhibit"));
+    ConversionResult study = data.pooled(
+        ConvertOptions.defaults().folds(4).stimulations(stimulations), silenced("a", 8, "off", "on"), silenced("dark", 20, "off"),
+        silenced("b", 12, "off", "on"));
+    fit("network", study, 30, 2);
+    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3,7:9,13:15").during(200, 400));
+    List<EffectVerdict> sessions = effect.sessions().stream().map(SessionEffect::effect).toList();
+    assertThat(sessions).extracting(EffectVerdict::reason).containsExactly(Reason.CONFIRMED, Reason.NO_TRIALS, Reason.CONFIRMED);
+    EffectVerdict pooled = effect.verdicts().getFirst();
+    assertThat(pooled.neurons() + " " + pooled.reason()).isEqualTo("6 CONFIRMED");
+    assertThat(pooled.changeHz()).isCloseTo((sessions.getFirst().changeHz() + sessions.getLast().changeHz()) / 2, within(1e-9));
+    assertThat(-10.0).isBetween(pooled.rangeLowHz(), pooled.rangeHighHz());
+    assertThat(pooled.rangeHighHz() - pooled.rangeLowHz()).isLessThan(sessions.getFirst().rangeHighHz() - sessions.getFirst().rangeLowHz());
+  }
+
+  /** A session in which light silences three units, so that three others go from 20 Hz to this rate. */
+  private String silenced(String name, double othersHz, String... lights) {
+    SyntheticSessions.Rates rates = (unit, light, ms) -> light.equals("on") && ms >= 200 && ms < 400 ? unit < 3 ? 0 : othersHz : 20;
+    return data.session(name, 6, 160, rates, lights);
   }
 
   /** A session in which light drives three units for 200 ms, so that three others go from 20 Hz to this rate. */

@@ -110,7 +110,7 @@ class PulseFitIT {
   void shouldForgetAfterAllNeuronsWereSilencedButNotAfterAFew() {
     PerturbationEffect all = silence(network, "neuron > 0");
     assertThat(all.recovery()).isCloseTo(0, within(0.3));
-    assertThat(all.verdicts()).isNotEmpty().allMatch(each -> each.verdict() == Verdict.DOUBTED);
+    assertThat(all.verdicts()).isNotEmpty().allMatch(each -> each.verdict() == Verdict.UNCHECKED && !each.hasRange());
     assertThat(silence(network, "role != 'hidden'").recovery()).isCloseTo(1, within(0.2));
   }
 
@@ -126,6 +126,7 @@ class PulseFitIT {
   void shouldRepeatTheRecoveryForRandomNeuronsOnlyIfAShareIsPerturbed() {
     PerturbationEffect few = Entrain.open(network).perturb(Perturbation.silence("5%").during(350, 850).trials(10));
     assertThat(few.recoveryDraws()).hasSize(8).doesNotHaveDuplicates().allMatch(recovery -> Math.abs(recovery - 1) < 0.3);
+    assertThat(few.recovery()).isCloseTo(few.recoveryDraws().stream().mapToDouble(each -> each).sum() / 8, within(1e-9));
     assertThat(few.timeJump()).isEmpty();
     assertThat(Entrain.open(network).perturb(Perturbation.silence("1:10").during(350, 850).trials(4)).recoveryDraws()).isEmpty();
   }
@@ -143,7 +144,17 @@ class PulseFitIT {
     assertThat(ablation.withoutRecurrence()).isGreaterThan(0.8);
     assertThat(ablation.withoutRecordedOutputs()).isNull();
     assertThat(ablation.text()).endsWith("it mainly replays its inputs.");
-    assertThat(silence(folder.resolve("network"), "neuron > 0").recovery()).isCloseTo(1, within(0.1));
+    assertClaimsNoMemory(silence(folder.resolve("network"), "neuron > 0"));
+  }
+
+  @Test
+  void shouldClaimNoMemoryIfTheCueFollowsThePerturbation() {
+    assertClaimsNoMemory(Entrain.open(network).perturb(Perturbation.silence("neuron > 0").during(0, 20).trials(4)));
+  }
+
+  private static void assertClaimsNoMemory(PerturbationEffect effect) {
+    assertThat(effect.recovery()).isNaN();
+    assertThat(effect.warnings()).extracting(Warning::kind).contains(Warning.Kind.BUILT_IN_RECOVERY);
   }
 
   @Test

@@ -26,10 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Predicts the effect of a perturbation, and says whether it can be believed. */
+/** Measures the effect of a perturbation in a network, and says what the recording determines of it. */
 @Command(
     name = "perturb",
-    description = "Silence or drive neurons, or cut synapses, and check the predicted effect.",
+    description = "Silence or drive neurons, or cut synapses, and measure the effect.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain perturb my-network --silence \"area == 'ALM'\" --from 0.2s --to 0.6s",

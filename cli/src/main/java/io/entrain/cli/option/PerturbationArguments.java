@@ -63,7 +63,7 @@ public final class PerturbationArguments {
   @Option(
       names = "--recording",
       paramLabel = "FILE",
-      description = "The converted recording that the network has learned, if it was moved. The verdicts need it.")
+      description = "The converted recording that the network has learned, if it was moved. The ranges need it.")
   @Nullable
   public Path recording;
 

@@ -64,13 +64,13 @@ public final class CrossValidationOutput extends JobConsole {
     for (PerturbFoldsJob.Recoveries recovery : result.recovery()) {
       LongSummaryStatistics percent = recovery.fits().stream().mapToLong(fit -> Math.round(100 * fit.mean())).summaryStatistics();
       screen.text(
-          "Recovery after %s: the fits end with %d to %d %% of the usual difference between the conditions. No verdict covers this."
-              .formatted(result.units().perturbation(recovery.perturbation()), percent.getMin(), percent.getMax()));
+          "Recovery after %s: the networks have %d to %d %% of the usual difference between the conditions%s.".formatted(
+              result.units().perturbation(recovery.perturbation()), percent.getMin(), percent.getMax(),
+              VerdictOutput.draws(recovery.draws())));
       screen.text(
           "In the order of the fits: " + recovery.fits().stream()
               .map(fit -> Math.round(100 * fit.mean()) + " \u00b1 " + Math.round(100 * fit.error())).collect(Collectors.joining(", "))
               + " %.");
-      VerdictOutput.printDraws(recovery.draws(), screen);
     }
     for (UnitAgreement agreement : result.agreement()) {
       screen.text(
@@ -173,16 +173,13 @@ public final class CrossValidationOutput extends JobConsole {
   private void print(FoldEffects group, String perturbation) {
     screen.line("");
     screen.text("%s: effect on %s".formatted(perturbation, SafeText.printableWords(group.group())));
-    TextTable table = new TextTable("FOLD", "SEED", "RATE (Hz)", "CHANGE", "VERDICT");
+    TextTable table = new TextTable(VerdictOutput.headings("FOLD, SEED"));
     for (FoldEffects.InFit fit : group.fits()) {
-      EffectVerdict effect = fit.effect();
-      table.add(
-          String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.format(Locale.ROOT, "%.2f", effect.rateHz()),
-          VerdictOutput.hz(effect.changeHz()), effect.verdictText() + ": " + effect.explanation());
+      table.add(VerdictOutput.cells(fit.fold() + ", " + fit.seed(), fit.effect(), VerdictOutput.verdict(fit.effect())));
     }
     long supported = EffectVerdict.countSupported(group.verdicts());
     table.add(
-        "mean", "", "", VerdictOutput.hz(group.changeHz()),
+        "mean \u00b1 s.e.", "", VerdictOutput.hz(group.changeHz()), VerdictOutput.range(group),
         Verdict.SUPPORTED.text() + " in " + supported + " of " + group.fits().size() + " fits");
     table.lines().forEach(screen::line);
   }

@@ -6,10 +6,8 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.perturbation.Estimate;
-import io.entrain.perturbation.Recovery;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
-import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +21,6 @@ import java.util.stream.Collectors;
 final class EffectsBrief {
   private final BriefResult brief;
   private final List<String> reasons = new ArrayList<>();
-  private boolean hasRecovery;
 
   private EffectsBrief(String answer) {
     brief = new BriefResult(answer);
@@ -37,7 +34,7 @@ final class EffectsBrief {
       result = new EffectsBrief(answer(verdicts));
       result.addGroups(effects.getFirst());
     } else {
-      result = new EffectsBrief("Of the effects of " + effects.size() + " perturbations, " + supported(verdicts) + ".");
+      result = new EffectsBrief("Of the effects of " + effects.size() + " perturbations, " + determined(verdicts) + ".");
       result.addPerturbations(effects);
     }
     return result.with(notes);
@@ -51,25 +48,23 @@ final class EffectsBrief {
     boolean single = perturbations.size() == 1;
     EffectsBrief result = new EffectsBrief(
         single
-            ? "%s %s Hz, and is supported %s fits.".formatted(
-                change(largest.group(), study.effects().size()), VerdictOutput.hz(largest.changeHz()), inFits(largest))
+            ? "%s %s Hz in the networks.".formatted(change(largest.group(), study.effects().size()), VerdictOutput.hz(largest.changeHz()))
             : "Of the effects of %d perturbations in all fits, %s.".formatted(
-                perturbations.size(), supported(study.effects().stream().flatMap(group -> group.verdicts().stream()).toList())));
+                perturbations.size(), determined(study.effects().stream().flatMap(group -> group.verdicts().stream()).toList())));
     result.brief.subject((single ? study.units().perturbation(largest.perturbation()) + "; " : "") + "mean \u00b1 s.e. over folds");
-    result.brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "CHANGE (Hz)", "SUPPORTED");
+    result.brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "NETWORKS (Hz)", "IN THE BRAIN", "SUPPORTED");
     for (FoldEffects group : single ? bySize : study.effects()) {
       boolean always = EffectVerdict.countSupported(group.verdicts()) == group.fits().size();
       result.brief.row(
-          3, always ? Tone.GOOD : Tone.DOUBT, study.units().perturbation(group.perturbation()), SafeText.printableWords(group.group()),
-          VerdictOutput.hz(group.changeHz()),
+          4, always ? Tone.GOOD : Tone.DOUBT, study.units().perturbation(group.perturbation()), SafeText.printableWords(group.group()),
+          VerdictOutput.hz(group.changeHz()), VerdictOutput.range(group),
           inFits(group) + " " + group.verdicts().stream().map(result::footnote).distinct().sorted().collect(Collectors.joining()));
     }
     result.addReasons();
-    result.hasRecovery = !study.recovery().isEmpty();
     for (PerturbFoldsJob.Recoveries recovery : study.recovery()) {
       DoubleSummaryStatistics shares = recovery.fits().stream().mapToDouble(Estimate::mean).summaryStatistics();
       result.brief.note(
-          "Recovery after %s: %d to %d %% in the fits, not validated.".formatted(
+          "Recovery after %s: %d to %d %% in the networks.".formatted(
               study.units().perturbation(recovery.perturbation()), Math.round(100 * shares.getMin()), Math.round(100 * shares.getMax())));
     }
     return result.with(notes);
@@ -83,12 +78,16 @@ final class EffectsBrief {
   private static String answer(List<EffectVerdict> verdicts) {
     EffectVerdict largest = largestFirst(verdicts, EffectVerdict::changeHz).getFirst();
     String noise = largest.withinNoise() ? " (within its noise)" : "";
-    String verdict = switch (largest.verdict()) {
-      case SUPPORTED -> "the recording supports it";
-      case DOUBTED -> "do not rely on it";
-      case UNCHECKED -> "it is " + word(largest);
-    };
-    return "%s %s Hz%s; %s.".formatted(change(largest.group(), verdicts.size()), VerdictOutput.hz(largest.changeHz()), noise, verdict);
+    String brain = largest.hasRange()
+        ? "In the recorded brain, it is " + VerdictOutput.range(largest) + " Hz."
+        : switch (largest.reason()) {
+          case NO_RECORDING -> "";
+          case SIGN_ONLY -> "Recorded trials show this sign.";
+          default -> largest.verdict() == Verdict.DOUBTED ? "Do not rely on it." : "That in the brain is not determined.";
+        };
+    return "%s %s Hz in the network%s. %s"
+        .formatted(change(largest.group(), verdicts.size()), VerdictOutput.hz(largest.changeHz()), noise, brain)
+        .strip();
   }
 
   private static String change(String group, int groups) {
@@ -101,9 +100,9 @@ final class EffectsBrief {
     return groups == 1 ? "The change in " + neurons + " is" : "The largest change, in " + neurons + ", is";
   }
 
-  private static String supported(List<EffectVerdict> verdicts) {
-    long supported = EffectVerdict.countSupported(verdicts);
-    return supported + " of " + verdicts.size() + (supported == 1 ? " is" : " are") + " supported";
+  private static String determined(List<EffectVerdict> verdicts) {
+    long known = verdicts.stream().filter(each -> each.hasRange() || each.verdict() == Verdict.SUPPORTED).count();
+    return "the recording gives the range or the sign of " + known + " of " + verdicts.size();
   }
 
   private static String inFits(FoldEffects group) {
@@ -112,14 +111,14 @@ final class EffectsBrief {
 
   private void addGroups(PerturbJob.Effect effect) {
     brief.subject(VerdictOutput.subject(effect));
-    brief.row(0, Tone.PLAIN, VerdictOutput.headings());
+    brief.row(0, Tone.PLAIN, VerdictOutput.headings("GROUP"));
     for (EffectVerdict each : largestFirst(effect.verdicts(), EffectVerdict::changeHz)) {
-      brief.row(4, tone(each), VerdictOutput.cells(each, word(each) + " " + footnote(each)));
+      brief.row(4, tone(each), VerdictOutput.cells(VerdictOutput.group(each), each, word(each) + " " + footnote(each)));
     }
     addReasons();
-    addRecovery(effect, "of the difference between the conditions");
+    addRecovery(effect, "in the network");
     if (!effect.sessions().isEmpty()) {
-      brief.note("Of the effects in single sessions, " + supported(effect.sessions().stream().map(row -> row.effect()).toList()) + ".");
+      brief.note("Of the effects in single sessions, " + determined(effect.sessions().stream().map(row -> row.effect()).toList()) + ".");
     }
     if (!effect.results().controls().isEmpty()) {
       brief.note(VerdictOutput.controls(effect.results()));
@@ -127,12 +126,12 @@ final class EffectsBrief {
   }
 
   private void addPerturbations(List<PerturbJob.Effect> effects) {
-    brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "TIME (s)", "CHANGE (Hz)", "VERDICT");
+    brief.row(0, Tone.PLAIN, "PERTURBATION", "GROUP", "TIME (s)", "NETWORK (Hz)", "IN THE BRAIN");
     for (PerturbJob.Effect effect : effects) {
       for (EffectVerdict each : effect.verdicts()) {
         brief.row(
             4, tone(each), effect.title(), SafeText.printableWords(each.group()), VerdictOutput.period(effect),
-            VerdictOutput.hz(each.changeHz()), word(each) + " " + footnote(each));
+            VerdictOutput.hz(each.changeHz()), (each.hasRange() ? VerdictOutput.range(each) : word(each)) + " " + footnote(each));
       }
     }
     addReasons();
@@ -140,17 +139,11 @@ final class EffectsBrief {
   }
 
   private void addRecovery(PerturbJob.Effect effect, String subject) {
-    Recovery recovery = effect.results().recovery();
-    if (recovery.isDefined()) {
-      hasRecovery = true;
-      brief.note(
-          "Recovery " + subject + ": " + FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error())
-              + (effect.verdicts().getFirst().reason() == Reason.NO_RECORDING ? "." : ", not validated."));
-    }
+    VerdictOutput.recovery(effect).ifPresent(text -> brief.note("Recovery " + subject + ": " + text));
   }
 
   private String footnote(EffectVerdict effect) {
-    String reason = effect.verdict() == Verdict.SUPPORTED ? effect.verdictText() + ": " + effect.explanation() : effect.explanation();
+    String reason = effect.explanation();
     if (!reasons.contains(reason)) {
       reasons.add(reason);
     }
@@ -163,25 +156,14 @@ final class EffectsBrief {
     }
   }
 
-  /** The table has said what is doubted and why, so only the advice is left of that. A caveat needs the recovery that it is about. */
+  /** The table has said what is doubted, and why. */
   private BriefResult with(List<Warning> notes) {
-    for (Warning note : notes) {
-      switch (note.kind()) {
-        case UNDETERMINED_WEIGHTS -> brief.note("About 40 perturbation trials could test an effect: see convert `stimulations`.");
-        case DOUBTED_EFFECT -> brief.note(note.advice());
-        case BUILT_IN_RECOVERY -> {
-          if (hasRecovery) {
-            brief.note(note.message());
-          }
-        }
-        default -> brief.note(note.message());
-      }
-    }
+    notes.stream().filter(note -> note.kind() != Warning.Kind.DOUBTED_EFFECT).forEach(note -> brief.note(note.message()));
     return brief;
   }
 
   private static String word(EffectVerdict effect) {
-    return (effect.verdict() == Verdict.SUPPORTED ? effect.verdict().text() : effect.verdictText()).toLowerCase(Locale.ROOT);
+    return effect.verdict().text().toLowerCase(Locale.ROOT);
   }
 
   private static Tone tone(EffectVerdict effect) {

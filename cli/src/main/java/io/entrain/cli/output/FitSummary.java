@@ -126,7 +126,7 @@ final class FitSummary {
       screen.line("Connectivity check: " + ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), failedFit).text());
     }
     if (doubt.isPresent()) {
-      doubt.get().paragraphs().forEach(paragraph -> screen.text("  " + Screen.withFlags(paragraph)));
+      screen.text("  " + Screen.withFlags(doubt.get().message()) + score.map(known -> " " + known.rule()).orElse(""));
     } else if (score.isPresent() && failedFit) {
       screen.line("  The weights say nothing about a network that does not reproduce the responses.");
     } else if (score.isPresent()) {

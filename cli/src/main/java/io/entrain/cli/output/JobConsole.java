@@ -112,9 +112,10 @@ public class JobConsole implements JobListener, AutoCloseable {
   void show(Warning warning) {
     String message = Screen.withFlags(warning.message());
     switch (warning.kind()) {
-      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, DOUBTED_EFFECT, BUILT_IN_RECOVERY, UNTRAINED_INPUT, DOUBTED_RECOVERY ->
+      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, UNDETERMINED_WEIGHTS, BUILT_IN_RECOVERY, NO_RECOVERY, UNTRAINED_INPUT,
+          DOUBTED_RECOVERY ->
           screen.text(message);
-      case UNDETERMINED_WEIGHTS -> warning.paragraphs().stream().map(Screen::withFlags).forEach(screen::text);
+      case DOUBTED_EFFECT -> {} // the table of effects says it
       default -> screen.text("note: " + message);
     }
   }

@@ -164,8 +164,7 @@ public final class PerturbationOutput extends JobConsole {
       }
     }
     if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
-      VerdictOutput.table(effect.verdicts()).lines().forEach(screen::line);
-      VerdictOutput.printWithinNoise(effect.verdicts(), screen);
+      VerdictOutput.printTable(effect.verdicts(), screen);
     }
     VerdictOutput.printSessions(effect, screen);
     VerdictOutput.printRecovery(effect, screen);
@@ -270,7 +269,7 @@ public final class PerturbationOutput extends JobConsole {
     fields.put("position", position.in(Period.DURING).mean());
     fields.put("nearer_other", position.nearerChanged());
     fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
-    fields.put("recovery_draws", results.recoveryDraws());
+    fields.put("recovery_draws", results.recovery().draws());
     fields.put("time_jump", results.timeJump().orElse(null));
     fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
     fields.put("effects", effect.verdicts());

@@ -6,7 +6,6 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.DirectoryIdentity;
-import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
@@ -18,7 +17,7 @@ import io.entrain.perturbation.TimeJump;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
 import io.entrain.verdict.EffectVerdict;
-import io.entrain.verdict.Reason;
+import io.entrain.verdict.FoldEffects;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +25,9 @@ import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -38,7 +39,6 @@ public final class VerdictOutput extends JobConsole {
   static final String LOG = "perturb.log";
 
   private static final int MAX_SESSION_ROWS = 20;
-  private static final int MAX_NAMES = 8;
 
   /** One perturbation as JSON. Times count from the event that the recorded trials are aligned to. */
   private record Fields(
@@ -51,6 +51,7 @@ public final class VerdictOutput extends JobConsole {
       List<EffectVerdict> effects,
       List<SessionEffect> sessions,
       @Nullable Estimate recovery,
+      double[] recoveryPeriodS,
       List<Double> recoveryDraws,
       @Nullable TimeJump timeJump,
       List<Path> files,
@@ -91,11 +92,7 @@ public final class VerdictOutput extends JobConsole {
     endStep();
     screen.logTo(directory.resolve(LOG));
     screen.text("%s, %d pairs of trials of each task".formatted(subject(effect), results.trials()));
-    table(effect.verdicts()).lines().forEach(screen::line);
-    screen.text(
-        "The 95 % interval of sampling noise leaves out the errors of the model."
-            + (effect.recorded().isPresent() ? " What happens after the perturbation is not validated." : ""));
-    printWithinNoise(effect.verdicts(), screen);
+    printTable(effect.verdicts(), screen);
     printSessions(effect, screen);
     printRecovery(effect, screen);
     if (!results.controls().isEmpty()) {
@@ -103,7 +100,7 @@ public final class VerdictOutput extends JobConsole {
     }
     List<Path> files = new ArrayList<>(effect.files());
     if (figures != null) {
-      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.verdicts(), directory, figures));
+      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.groups(), directory, figures));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
       if (results.recovery().isDefined()) {
@@ -115,7 +112,8 @@ public final class VerdictOutput extends JobConsole {
             results.choice().change().text(), edgeS(effect, results.bins().during()), edgeS(effect, results.bins().after()),
             results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
             effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
-            results.recoveryDraws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
+            new double[] {seconds(effect, results.recovery().fromMs()), seconds(effect, results.recovery().toMs())},
+            results.recovery().draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
   }
 
   /** The folder of a result, with the data directory as the user has named it. */
@@ -138,37 +136,60 @@ public final class VerdictOutput extends JobConsole {
 
   /** The beginning of a bin, in seconds after the event that the recorded trials are aligned to. */
   private static double edgeS(PerturbJob.Effect effect, int bin) {
-    return Math.rint(effect.recorded().map(RecordedTrials::startMs).orElse(0.0) + effect.results().bins().edgeMs(bin)) / 1000;
+    return seconds(effect, effect.results().bins().edgeMs(bin));
   }
 
-  static TextTable table(List<EffectVerdict> verdicts) {
-    TextTable table = new TextTable(headings());
-    verdicts.forEach(each -> table.add(cells(each, each.verdictText() + ": " + each.explanation())));
-    return table;
+  private static double seconds(PerturbJob.Effect effect, double afterStimulusMs) {
+    return Math.rint(effect.recorded().map(RecordedTrials::startMs).orElse(0.0) + afterStimulusMs) / 1000;
   }
 
-  static String[] headings() {
-    return new String[] {"GROUP", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT"};
+  static void printTable(List<EffectVerdict> verdicts, Screen screen) {
+    TextTable table = new TextTable(headings("GROUP"));
+    verdicts.forEach(each -> table.add(cells(group(each), each, verdict(each))));
+    table.lines().forEach(screen::line);
+    screen.text("Changes are in Hz. That in the network has the 95 % interval of the sampling noise of its trials.");
   }
 
-  /** The row of a group under the {@link #headings}. */
-  static String[] cells(EffectVerdict effect, String verdict) {
+  static String[] headings(String first) {
+    return new String[] {first, "RATE (Hz)", "IN THE NETWORK", "IN THE BRAIN", "VERDICT"};
+  }
+
+  /** A row under the {@link #headings}. */
+  static String[] cells(String first, EffectVerdict effect, String verdict) {
     return new String[] {
-      SafeText.printableWords(effect.group()) + " (" + effect.neurons() + ")", String.format(Locale.ROOT, "%.2f", effect.rateHz()),
-      hz(effect.changeHz()), hz(effect.lowHz()) + " to " + hz(effect.highHz()), verdict
+      first, String.format(Locale.ROOT, "%.2f", effect.rateHz()), hz(new Estimate(effect.changeHz(), effect.highHz() - effect.changeHz())),
+      range(effect), verdict
     };
+  }
+
+  static String group(EffectVerdict effect) {
+    return SafeText.printableWords(effect.group()) + " (" + effect.neurons() + ")";
+  }
+
+  static String range(EffectVerdict effect) {
+    return effect.hasRange() ? hz(effect.rangeLowHz()) + " to " + hz(effect.rangeHighHz()) : "-";
+  }
+
+  /** All fits share the recorded trials, so the range of a cross-validation is the one that covers theirs. */
+  static String range(FoldEffects group) {
+    List<EffectVerdict> fits = group.verdicts();
+    return fits.stream().allMatch(EffectVerdict::hasRange)
+        ? hz(fits.stream().mapToDouble(EffectVerdict::rangeLowHz).min().orElseThrow()) + " to "
+            + hz(fits.stream().mapToDouble(EffectVerdict::rangeHighHz).max().orElseThrow())
+        : "-";
+  }
+
+  static String verdict(EffectVerdict effect) {
+    return effect.verdictText() + ": " + Screen.withFlags(effect.explanation());
   }
 
   /** Prints the largest effects in the sessions of a pooled network. Sessions that the perturbation has not reached are left out. */
   static void printSessions(PerturbJob.Effect effect, Screen screen) {
-    TextTable table = new TextTable("  SESSION", "NEURONS", "RATE (Hz)", "CHANGE", "SAMPLING NOISE", "VERDICT");
+    TextTable table = new TextTable(headings("  SESSION: GROUP"));
     effect.sessions().stream().filter(row -> row.effect().changeHz() != 0)
         .sorted(Comparator.comparingDouble(row -> -Math.abs(row.effect().changeHz()))).limit(MAX_SESSION_ROWS).forEach(row -> {
           EffectVerdict each = row.effect();
-          table.add(
-              "  " + SafeText.printableWords(row.session()), each.neurons() + " of " + SafeText.printableWords(each.group()),
-              String.format(Locale.ROOT, "%.2f", each.rateHz()), hz(each.changeHz()), hz(each.lowHz()) + " to " + hz(each.highHz()),
-              each.verdictText());
+          table.add(cells("  " + SafeText.printableWords(row.session()) + ": " + group(each), each, each.verdictText()));
         });
     if (table.rows() > 0) {
       screen.text("The largest effects by session; all are in " + effect.files().getLast());
@@ -176,26 +197,25 @@ public final class VerdictOutput extends JobConsole {
     }
   }
 
-  /** Says how much of the difference between conditions returns, if this is defined. */
   static void printRecovery(PerturbJob.Effect effect, Screen screen) {
-    Recovery recovery = effect.results().recovery();
-    if (recovery.isDefined()) {
-      boolean learned = effect.verdicts().getFirst().reason() != Reason.NO_RECORDING;
-      screen.text(
-          "Recovery: the trials end with %d \u00b1 %d %% of the usual difference between the conditions.%s".formatted(
-              Math.round(100 * recovery.atEnd().mean()), Math.round(100 * recovery.atEnd().error()),
-              learned ? " Nothing supports this for the brain: networks with equal scores differ widely in it." : ""));
-    }
-    printDraws(effect.results().recoveryDraws(), screen);
+    recovery(effect).ifPresent(text -> screen.text("Recovery in the network: " + text));
   }
 
-  static void printDraws(List<Double> recoveries, Screen screen) {
-    if (!recoveries.isEmpty()) {
-      double[] sorted = recoveries.stream().mapToDouble(recovery -> 100 * recovery).sorted().toArray();
-      screen.text(
-          "With %d random draws of as many neurons, the recovery is %d to %d %%, with a median of %d %%.".formatted(
-              sorted.length, Math.round(sorted[0]), Math.round(sorted[sorted.length - 1]), Math.round(Quantiles.of(sorted).median())));
-    }
+  /** Says how much of the difference between the conditions returns, and when; empty if there is no recovery. */
+  static Optional<String> recovery(PerturbJob.Effect effect) {
+    Recovery recovery = effect.results().recovery();
+    return Optional.of(recovery).filter(Recovery::isDefined).map(
+        _ -> "%s of the usual difference between the conditions, %s to %s s%s.".formatted(
+            FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error()), ValueText.plain(seconds(effect, recovery.fromMs())),
+            ValueText.plain(seconds(effect, recovery.toMs())), draws(recovery.draws())));
+  }
+
+  /** A clause with the spread of the recoveries of random sets of neurons; empty if there are none. */
+  static String draws(List<Double> recoveries) {
+    LongSummaryStatistics percent = recoveries.stream().mapToLong(recovery -> Math.round(100 * recovery)).summaryStatistics();
+    return recoveries.isEmpty()
+        ? ""
+        : "; %d random draws of the neurons give %d to %d %%".formatted(recoveries.size(), percent.getMin(), percent.getMax());
   }
 
   static String controls(PerturbationResults results) {
@@ -212,15 +232,6 @@ public final class VerdictOutput extends JobConsole {
   }
 
   static String hz(Estimate change) {
-    return String.format(Locale.ROOT, "%+.2f \u00b1 %.2f", change.mean(), change.error());
-  }
-
-  /** Names the groups whose change could be 0. */
-  static void printWithinNoise(List<EffectVerdict> verdicts, Screen screen) {
-    List<EffectVerdict> uncertain = verdicts.stream().filter(EffectVerdict::withinNoise).toList();
-    if (!uncertain.isEmpty()) {
-      String groups = SafeText.list(uncertain, MAX_NAMES, verdict -> SafeText.printableWords(verdict.group()));
-      screen.text("The change of " + groups + " is within its noise: the interval includes 0.");
-    }
+    return hz(change.mean()) + (Double.isNaN(change.error()) ? "" : String.format(Locale.ROOT, " \u00b1 %.2f", change.error()));
   }
 }

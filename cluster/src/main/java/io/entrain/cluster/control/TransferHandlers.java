@@ -15,6 +15,8 @@ import io.entrain.cluster.transfer.RootFiles;
 import io.entrain.cluster.transfer.Upload;
 import io.entrain.cluster.transfer.Uploads;
 import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
+import io.entrain.upgrade.EarlierVerdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -90,7 +92,7 @@ final class TransferHandlers {
     return inDirectoryOfRun(request, directory -> {
       Path file = JobResult.file(roots.resolve(directory), request.path("id"));
       try {
-        return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, Files.readAllBytes(file));
+        return ApiJson.response(200, EarlierVerdicts.effects(JsonFields.parse(file, Files.readString(file)).node()));
       } catch (NoSuchFileException _) {
         throw Problem.of(409, "run " + request.path("id") + " is not a job that has completed");
       } catch (IOException e) {

@@ -169,15 +169,17 @@ public sealed interface JobResult {
    *
    * @param fold the held-out fold of a fit of a cross-validation; 0: the directory has one network
    * @param rateHz without the perturbation
+   * @param changeHz in the network
+   * @param rangeLowHz lower end of the range in the recorded brain
    * @param verdict {@code supported}, {@code doubted} or {@code unchecked}
    */
   record GroupChange(
-      String perturbation, int fold, String group, @Nullable Double rateHz, @Nullable Double changeHz, String verdict, String explanation) {
+      String perturbation, int fold, String group, @Nullable Double rateHz, @Nullable Double changeHz, @Nullable Double rangeLowHz,
+      @Nullable Double rangeHighHz, String verdict, String explanation) {
     private static GroupChange of(String perturbation, int fold, EffectVerdict effect) {
       return new GroupChange(
-          perturbation, fold, effect.group(), known(effect.rateHz()), known(effect.changeHz()),
-          effect.verdict().name().toLowerCase(Locale.ROOT),
-          effect.explanation());
+          perturbation, fold, effect.group(), known(effect.rateHz()), known(effect.changeHz()), known(effect.rangeLowHz()),
+          known(effect.rangeHighHz()), effect.verdict().name().toLowerCase(Locale.ROOT), effect.explanation());
     }
   }
 

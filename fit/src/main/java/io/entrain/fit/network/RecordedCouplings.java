@@ -3,12 +3,8 @@ package io.entrain.fit.network;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingWeights;
 import io.entrain.coupling.Couplings;
-import io.entrain.coupling.WeakenedLoops;
-import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.ProgressListener;
-import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.initialisation.InitOptions;
@@ -153,16 +149,6 @@ public final class RecordedCouplings {
       areas.computeIfAbsent(area(neuron), _ -> new BitSet()).set(neuron);
     }
     return Stream.concat(areas.values().stream(), stimulations.stream().map(Stimulation::neurons)).distinct().toList();
-  }
-
-  /** What the limit on the loop gain does in a network of a single session; empty if the recording determines no couplings. */
-  public Optional<WeakenedLoops> weakenedLoops(ExperimentConfig config, FitDesign design) {
-    TrainingTrials session = estimates.training().sessions().getFirst();
-    return estimates.couplings(List.of(estimator(session, CouplingStart.tauMs(config, simultaneous))), ProgressListener.NONE).getFirst()
-        .ifDetermined()
-        .map(
-            found -> CouplingWeights
-                .weakenedLoops(found, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), design.start().maxLoopGain()));
   }
 
   private String area(int neuron) {

@@ -17,7 +17,6 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.coupling.Couplings;
-import io.entrain.coupling.LinearModel;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.metrics.SmoothingKernel;
@@ -153,13 +152,5 @@ class PartlyObservedTest {
     for (int first = 0; first < 4; first++) {
       assertThat(new double[] {couplings.coupling(first, 4), couplings.coupling(5, first), couplings.coupling(first, 7)}).containsOnly(0);
     }
-  }
-
-  @Test
-  void shouldKnowWhichGroupsWereNeverObservedTogether() {
-    LinearModel model = new LinearModel(SpikeTrains.read(pooled), 1000 * TAU_S);
-
-    assertThat(model.observedTogether(new int[] {0, 1}, new int[] {4, 5})).isZero();
-    assertThat(model.observedTogether(new int[] {6}, new int[] {7})).isEqualTo(0.5);
   }
 }

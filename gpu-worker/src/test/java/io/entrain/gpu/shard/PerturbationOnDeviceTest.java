@@ -32,9 +32,8 @@ class PerturbationOnDeviceTest {
 
   private byte[] results(Backend backend, Change change, List<PerturbationResults> results) throws IOException {
     PerturbationChoice choice = new PerturbationChoice("", change, null, null);
-    PerturbationRunner.run(
-        LocalExperiment.open(directory, backend), List.of(choice), new PerturbationOptions(2, 0, null, 1), ProgressListener.NONE,
-        results::add);
+    new PerturbationRunner(LocalExperiment.open(directory, backend), new PerturbationOptions(2, 0, null, 1), ProgressListener.NONE)
+        .run(List.of(choice), results::add);
     return Files.readAllBytes(PerturbationResultsFile.file(directory, choice));
   }
 
