@@ -1,6 +1,7 @@
 package io.entrain.verdict;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.coupling.SingleTrialScore;
 import java.util.List;
 
 /** Whether the weights of a fit predict held-out single trials better than the controls do. */
@@ -30,7 +31,9 @@ public enum ConnectivityCheck {
   /** The result that the summary of a fit implies. */
   public static ConnectivityCheck ofSummary(JsonNode summary) {
     List<String> kinds = summary.path("warnings").findValuesAsText("kind");
-    return of(summary.hasNonNull("single_trials"), kinds.contains("undetermined_weights"), kinds.contains("failed_fit"));
+    JsonNode score = summary.path("single_trials");
+    boolean doubted = kinds.contains("undetermined_weights") || score.isObject() && !SingleTrialScore.of(score).isDetermined();
+    return of(score.isObject(), doubted, kinds.contains("failed_fit"));
   }
 
   /** Its name for people. */

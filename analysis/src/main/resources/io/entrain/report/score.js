@@ -46,8 +46,8 @@ const Verdicts = () => {
   const others = fit.warnings.filter(warning => warning !== doubt && warning !== failure && warning.kind !== "run");
   const score = fit.single_trials;
   return html`<section id="verdicts"><h2>Checks and notes</h2>
-    ${doubt ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
-      ${withFlags(doubt.message)}</p>`
+    ${doubt || fit.check === "failed" ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
+      ${withFlags(doubt?.message ?? "The weights are not two standard errors above the threshold.")} ${score?.rule}</p>`
     : fit.passed && html`<p><strong>Connectivity check: ${fit.check}.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
       ${" "}(shuffle control ${fixed(score.chance, 3)}).
       ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}

@@ -69,6 +69,14 @@ final class IdentifiabilityTest {
   }
 
   @Test
+  void shouldWarnIfTheScoreIsWithinTwoStandardErrorsOfTheThreshold() {
+    judge(0.053);
+    assertThat(warning(50).orElseThrow().message()).contains("r = 0.053", "not clearly above the threshold of 0.050");
+    judge(0.055);
+    assertThat(warning(50)).isEmpty();
+  }
+
+  @Test
   void shouldSayThatAnotherCheckpointWasNotCompared() {
     judge(0.08);
     assertThat(warning(60))

@@ -99,7 +99,7 @@ public record SingleTrialScore(double network, double chance, double couplings, 
 
   /** Whether the weights pass the connectivity check. */
   public boolean isDetermined() {
-    return network >= threshold();
+    return network > needed();
   }
 
   /** The mean of the scores of several sessions. */

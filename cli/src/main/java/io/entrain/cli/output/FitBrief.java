@@ -181,13 +181,13 @@ final class FitBrief {
   }
 
   private static void addConnectivity(ConnectivityCheck check, Optional<SingleTrialScore> score, boolean pulses, BriefResult brief) {
-    String evidence = score.map(known -> String.format(Locale.ROOT, "r = %.3f, needs %.3f; ", known.network(), known.threshold()))
-        .orElse("");
+    String evidence = score.filter(known -> !Double.isNaN(known.error()))
+        .map(known -> String.format(Locale.ROOT, "r = %.3f, needs %.3f; ", known.network(), known.needed())).orElse("");
     switch (check) {
       case PASSED -> brief.finding("Connectivity", "check passed", Tone.GOOD, evidence + "not a proof");
-      case FAILED -> brief.finding("Connectivity", "check failed", Tone.BAD, evidence + "effects are doubted");
+      case FAILED -> brief.finding("Connectivity", "check failed", Tone.BAD, evidence + "weights undetermined");
       case NOT_POSSIBLE -> brief.finding(
-          "Connectivity", "not checked", Tone.DOUBT, pulses ? "pulses learn mean responses only" : "predicted effects are doubted");
+          "Connectivity", "not checked", Tone.DOUBT, pulses ? "pulses learn mean responses only" : "the weights may be arbitrary");
     }
   }
 
