@@ -77,7 +77,7 @@ class FitCommandIT {
     assertThat(CommandRun.succeed("perturb", network, "--silence", "area == 'A'", "--from", "0.1s", "--to", "0.4s", "-o", "brief"))
         .containsPattern("In the recorded brain, it is -6.06\\sto\\s-5.29 Hz").contains("supported [1]");
     CommandRun.succeed("report", network);
-    assertThat(network.resolve("report.html")).content().contains("\"similar_trials\"", "\"range_low_hz\":[\"-6.06");
+    assertThat(network.resolve("report.html")).content().contains("\"similar_trials\"", "\"range_low_hz\":[\"-6.05");
   }
 
   /** The effect on an area while another one is silenced. */

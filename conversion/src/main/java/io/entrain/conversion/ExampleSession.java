@@ -17,14 +17,20 @@ import java.util.stream.IntStream;
 
 /**
  * A synthetic recording for a first try: an animal hears one of two tones, waits, and moves after a go cue. The units of area A respond to
- * the tone, the delay or the movement. Area A drives area B, which has no other input and sends nothing back.
+ * the tone, the delay or the movement. Area A drives area B, which has no other input and sends nothing back. In the last
+ * trials, light silences area A after the tone.
  *
  * <p>The units are a Hawkes process, not integrate-and-fire neurons: they fire at random, and each spike changes the rates of other units
  * for about 50 ms.
  */
 public final class ExampleSession {
-  /** Condition for the units of area A, which drives area B. */
-  public static final String DRIVING_UNITS = "area == 'A'";
+  /** The light on area A, which drives area B. */
+  public static final StimulatedTrials LIGHT = new StimulatedTrials("light", "light == 'on'", "area == 'A'", "tone+100ms", "tone+400ms");
+
+  /** The same times, s after the tone. */
+  private static final double LIGHT_FROM_S = 0.1;
+
+  private static final double LIGHT_TO_S = 0.4;
 
   /** Units of each area. */
   private static final int EXCITATORY = 40;
@@ -32,7 +38,8 @@ public final class ExampleSession {
   private static final int INHIBITORY = 10;
   private static final int AREA_UNITS = EXCITATORY + INHIBITORY;
   private static final int UNITS = 2 * AREA_UNITS;
-  private static final int TRIALS = 150;
+  private static final int DARK_TRIALS = 150;
+  private static final int TRIALS = DARK_TRIALS + 40;
   private static final int FOLDS = 5;
 
   /** Times in a trial, s: of the tone, from the tone to the go cue, from one trial to the next. */
@@ -68,7 +75,8 @@ public final class ExampleSession {
         .with(Trials.STOP, times(TRIAL_S))
         .with("tone", times(TONE_S))
         .with("go", times(TONE_S + DELAY_S))
-        .with("side", column(TRIALS, trial -> SIDES.get(side(trial))));
+        .with("side", column(TRIALS, trial -> SIDES.get(side(trial))))
+        .with("light", column(TRIALS, trial -> trial < DARK_TRIALS ? "off" : "on"));
     AttributeTable units = AttributeTable.ofRows(UNITS)
         .with("responds_to", column(UNITS, ExampleSession::role))
         .with("area", column(UNITS, unit -> area(unit) == 0 ? "A" : "B"))
@@ -83,7 +91,7 @@ public final class ExampleSession {
     ConversionSettings settings =
         new ConversionSettings(
             "tone", Optional.of(new Window(-TONE_S, 2)), 0.02, new SmoothingKernel(SmoothingKernel.Shape.GAUSS, 0.05), Optional.empty(),
-            Optional.empty(), List.of("side"), FOLDS);
+            Optional.empty(), List.of("side"), FoldRule.interleaved(FOLDS), List.of(LIGHT), false, false);
     new RecordingSource(Path.of("example"), "synthetic", recording, List.of(), List.of()).convert(program, settings, (_, _, _) -> {})
         .result().write(file);
   }
@@ -124,8 +132,11 @@ public final class ExampleSession {
     double decay = StrictMath.exp(-STEP_S / DECAY_S);
     for (int step = 0; step < TRIALS * TRIAL_STEPS; step++) {
       int side = side(step / TRIAL_STEPS);
+      double afterToneS = (step % TRIAL_STEPS + 0.5) * STEP_S - TONE_S;
+      boolean lit = step / TRIAL_STEPS >= DARK_TRIALS && afterToneS > LIGHT_FROM_S && afterToneS < LIGHT_TO_S;
       for (int unit = 0; unit < UNITS; unit++) {
-        untilSpike[unit] -= STEP_S * Math.max(0, inputHz[unit][side][step % TRIAL_STEPS] + recurrentHz[unit]);
+        double rateHz = lit && area(unit) == 0 ? 0 : Math.max(0, inputHz[unit][side][step % TRIAL_STEPS] + recurrentHz[unit]);
+        untilSpike[unit] -= STEP_S * rateHz;
         recurrentHz[unit] *= decay;
       }
       for (int unit = 0; unit < UNITS; unit++) {

@@ -17,7 +17,8 @@ import picocli.CommandLine.Parameters;
     name = "example",
     description = {
       "Write the synthetic recording of the quickstart.",
-      "It has 100 units in the areas A and B, and 150 trials with a tone on the left or the right, and a go cue 1 s later."
+      "It has 100 units in the areas A and B, and 190 trials with a tone on the left or the right, and a go cue 1 s later. "
+          + "In 40 of them, light silences A."
     },
     footer = {"  entrain example example.h5", "  entrain fit my-network example.h5"})
 public final class ExampleCommand extends BaseCommand {

@@ -109,9 +109,9 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       Path report = ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file();
       screen.line("Report  " + report);
       screen.line("");
-      String silence = console.silenceCommand(ExampleSession.DRIVING_UNITS, result.evaluation().get());
+      String silence = console.silenceCommand(ExampleSession.LIGHT.units(), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());
       String inspect = Screen.program() + " inspect MY-RECORDING";
-      screen.line("In this recording, area A drives area B. Silence A, and see whether B follows:");
+      screen.line("In this recording, area A drives area B, and light silences A in some trials. Silence A, and see how far B follows:");
       screen.line("  " + silence);
       screen.line("For your own recording, begin with what Entrain reads from it:");
       screen.line("  " + inspect);

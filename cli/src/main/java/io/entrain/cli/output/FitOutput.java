@@ -255,7 +255,7 @@ public final class FitOutput extends TrainOutput {
     } else if (evaluation.determined() && evaluation.misaligned()) {
       screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (evaluation.determined()) {
-      screen.line("Next, silence some neurons; each effect gets a verdict:");
+      screen.line("Next, silence some neurons in the network:");
       screen.line("  " + silenceCommand("10%", evaluation));
     } else {
       screen.line("Next, look at the figure and the report.");
@@ -263,9 +263,14 @@ public final class FitOutput extends TrainOutput {
   }
 
   /** The command that silences some neurons soon after the event that the trials are aligned to. */
-  public String silenceCommand(String neurons, FitJob.Evaluation evaluation) {
-    return "%1$s perturb %2$s --silence %3$s --from %4$s+200ms --to %4$s+400ms%5$s".formatted(
-        Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), evaluation.trials().names().getFirst(),
+  private String silenceCommand(String neurons, FitJob.Evaluation evaluation) {
+    String event = evaluation.trials().names().getFirst();
+    return silenceCommand(neurons, event + "+200ms", event + "+400ms");
+  }
+
+  public String silenceCommand(String neurons, String from, String to) {
+    return "%s perturb %s --silence %s --from %s --to %s%s".formatted(
+        Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), from, to,
         format == Format.PDF ? "" : " --format " + format.extension());
   }
 
