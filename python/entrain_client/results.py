@@ -157,8 +157,9 @@ class PerturbationResults:
 
     ``verdicts``: a record for each area or group of neurons, with its ``group``, ``rate_hz``, the ``change_hz`` in the network, and its
     95 % interval of sampling noise ``low_hz`` to ``high_hz``. The change in the recorded brain lies from ``range_low_hz`` to
-    ``range_high_hz``, which are None unless perturbation trials determine it. The ``verdict`` (``"supported"``, ``"doubted"`` or
-    ``"unchecked"``) says whether such trials agree with the network, and has a ``reason`` and an ``explanation``.
+    ``range_high_hz``, which are None unless perturbation trials determine it; ``trials_needed`` then says how many would. The ``verdict``
+    (``"supported"``, ``"doubted"`` or ``"unchecked"``) says whether such trials agree with the network, and has a ``reason`` and an
+    ``explanation``.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the

@@ -11,7 +11,7 @@ from . import alignment, command, display, scan_request, stored
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults
-from .verdicts import percent, recovery_notes, span
+from .verdicts import footnote, in_the_brain, percent, recovery_notes
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -79,9 +79,9 @@ class Scan:
         labels = [*self._independent_variables(), *self._varying_fits(), "group"]
         columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
         columns["in the network (Hz)"] = [f"{hz:+.2f} ± {high - hz:.2f}" for hz, high in zip(table.change_hz, table.high_hz)]
-        if np.isfinite(table.range_low_hz).any():
-            columns["in the brain (Hz)"] = list(map(span, table.range_low_hz, table.range_high_hz))
-        reasons = [f"{text}: {explanation}" for text, explanation in zip(table.verdict_text, table.explanation)]
+        verdicts = [verdict for effect in self.effects for verdict in effect.verdicts]
+        columns["in the brain (Hz)"] = list(map(in_the_brain, verdicts))
+        reasons = list(map(footnote, verdicts))
         numbers = {reason: number for number, reason in enumerate(dict.fromkeys(reasons), 1)}
         columns["verdict"] = [f"{verdict} [{numbers[reason]}]" for verdict, reason in zip(table.verdict, reasons)]
         if np.isfinite(table.recovery).any():

@@ -1,6 +1,7 @@
 """The verdicts on the effects of a perturbation."""
 
 import math
+import re
 from typing import Dict, List, Optional, Sequence, Tuple
 
 from . import display
@@ -24,8 +25,8 @@ class Verdicts(Records):
 
     def _columns(self) -> Tuple[Dict[str, List[str]], List[str]]:
         """The cells of each column, and the numbered explanations."""
-        notes = list(dict.fromkeys(effect.explanation for effect in self))
-        rows = [_cells(effect, notes.index(effect.explanation) + 1) for effect in self]
+        notes = list(dict.fromkeys(map(footnote, self)))
+        rows = [_cells(effect, notes.index(footnote(effect)) + 1) for effect in self]
         return {name: [row[name] for row in rows] for name in rows[0]}, [f"[{number}] {note}" for number, note in enumerate(notes, 1)]
 
 
@@ -38,9 +39,19 @@ def _cells(effect: Record, note: int) -> Dict[str, str]:
         "rate (Hz)": number("rate_hz", ".2f"),
         "in the network (Hz)": number("change_hz", "+.2f"),
         "sampling noise (95 %)": span(effect.get("low_hz"), effect.get("high_hz")),
-        "in the brain (Hz)": span(effect.range_low_hz, effect.range_high_hz),
+        "in the brain (Hz)": in_the_brain(effect),
         "verdict": f"{effect.verdict} [{note}]",
     }
+
+
+def footnote(effect: Record) -> str:
+    """The explanation without the number of trials, which the table shows, so that many rows can share it."""
+    return re.sub(r"about \d+ trials", "so many trials", effect.explanation)
+
+
+def in_the_brain(effect: Record) -> str:
+    """The range of an effect, or the number of trials that would determine it."""
+    return f"needs {effect.trials_needed} trials" if effect.get("trials_needed") else span(effect.range_low_hz, effect.range_high_hz)
 
 
 def span(low_hz: Optional[float], high_hz: Optional[float]) -> str:

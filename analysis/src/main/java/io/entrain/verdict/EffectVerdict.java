@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks: in the network, and as far as
@@ -20,10 +21,13 @@ import java.util.List;
  * @param rangeHighHz upper end of this range
  * @param explanation the reason in a line
  * @param learned whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted
+ * @param trialsNeeded how many trials with the perturbation would determine the effect; null if there are such trials, or it is not known
  */
 public record EffectVerdict(
     String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, double rangeLowHz, double rangeHighHz,
-    Verdict verdict, Reason reason, String explanation, boolean learned) {
+    Verdict verdict, Reason reason, String explanation, boolean learned, @Nullable Integer trialsNeeded) {
+  private static final String NEEDED = "not determined by this recording; %s trials with the perturbation, and at least as many without, "
+      + "would determine it to \u00b1" + Math.round(100 * Range.PRECISION) + " %% of the rate";
   private static final String LEARNED = "; the network has learned them, so this is no test of it";
 
   /** An effect without a range. */
@@ -38,11 +42,18 @@ public record EffectVerdict(
     boolean learned = learnedTrials && reason.verdict() == Verdict.SUPPORTED;
     return new EffectVerdict(
         effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), noise.lowHz(), noise.highHz(), range.lowHz(),
-        range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned);
+        range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned, null);
   }
 
-  EffectVerdict withExplanation(String text) {
-    return new EffectVerdict(group, neurons, rateHz, changeHz, lowHz, highHz, rangeLowHz, rangeHighHz, verdict, reason, text, learned);
+  EffectVerdict needing(int trials) {
+    return new EffectVerdict(
+        group, neurons, rateHz, changeHz, lowHz, highHz, rangeLowHz, rangeHighHz, verdict, reason, NEEDED.formatted("about " + trials),
+        learned, trials);
+  }
+
+  /** The explanation for a table that shows the {@link #trialsNeeded}, so that many rows can share it. */
+  public String footnote() {
+    return trialsNeeded == null ? explanation : NEEDED.formatted("so many");
   }
 
   Range range() {

@@ -70,7 +70,7 @@ public final class PerturbationTrials {
 
     /** The change of some neurons from the beginning of the stimulation until a time. */
     Optional<Range> change(SpikeTrains trials, double toMs, int[] neurons) {
-      Function<int[], Optional<TrialRates>> rates = own -> TrialRates.of(trials, own, fromMs(), Math.min(toMs, trials.periodMs()), neurons);
+      Function<int[], Optional<GroupRates>> rates = own -> GroupRates.of(trials, own, fromMs(), Math.min(toMs, trials.periodMs()), neurons);
       return rates.apply(tasks.stream().mapToInt(Stimulation::undisturbed).toArray())
           .flatMap(without -> rates.apply(tasks.stream().mapToInt(Stimulation::task).toArray()).map(with -> with.changeFrom(without)));
     }
@@ -109,14 +109,14 @@ public final class PerturbationTrials {
     return verdict.orElse(EffectVerdict.of(group, Reason.NO_TRIALS));
   }
 
-  /** Says how many trials would determine the effect on a group of this session; empty if its trials do not tell. */
-  Optional<String> trialsNeeded(Question question, GroupEffect group) {
-    return rates(question, group).flatMap(TrialRates::trialsNeeded);
+  /** How many trials would determine the effect on a group of this session; 0 if its trials do not tell. */
+  int trialsNeeded(Question question, GroupEffect group) {
+    return rates(question, group).map(GroupRates::trialsNeeded).orElse(0);
   }
 
-  private Optional<TrialRates> rates(Question question, GroupEffect group) {
+  private Optional<GroupRates> rates(Question question, GroupEffect group) {
     int[] neurons = inSession(group.neurons());
-    return neurons.length == 0 ? Optional.empty() : TrialRates.of(recorded.get(), conditions, question.fromMs(), question.toMs(), neurons);
+    return neurons.length == 0 ? Optional.empty() : GroupRates.of(recorded.get(), conditions, question.fromMs(), question.toMs(), neurons);
   }
 
   private Optional<EffectVerdict> ofSilencing(Question question, GroupEffect group, List<Light> own) {

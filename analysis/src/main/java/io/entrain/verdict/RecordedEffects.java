@@ -81,8 +81,8 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
     Part largest = Collections.max(shown, Comparator.comparingInt(part -> part.effect.neurons().length));
     groups.add(mean);
     verdicts.add(
-        largest.trials.filter(_ -> verdict.reason() == Reason.NO_TRIALS).flatMap(trials -> trials.trialsNeeded(question, largest.effect))
-            .map(verdict::withExplanation).orElse(verdict));
+        largest.trials.filter(_ -> verdict.reason() == Reason.NO_TRIALS).map(trials -> trials.trialsNeeded(question, largest.effect))
+            .filter(trials -> trials > 0).map(verdict::needing).orElse(verdict));
   }
 
   /** The errors of recorded ranges are independent, whereas those of a network may be the same in all sessions. */

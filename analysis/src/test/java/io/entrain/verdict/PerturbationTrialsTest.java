@@ -159,8 +159,7 @@ class PerturbationTrialsTest {
   @Test
   void shouldSayHowManyTrialsWouldDetermineAnEffect() {
     Question brief = new Question(SILENCE, AREA_A, true, 600, 760, 10);
-    assertThat(session(HALVING.trials(2000, 0, 2), false, HALVING).trialsNeeded(brief, onB(0)).orElseThrow())
-        .contains("about 30 trials with this perturbation would determine it");
-    assertThat(session(HALVING.trials(20, 0, 2), false, HALVING).trialsNeeded(brief, onB(0)).orElseThrow()).contains("as many without");
+    assertThat(session(HALVING.trials(2000, 0, 2), false, HALVING).trialsNeeded(brief, onB(0))).isEqualTo(30);
+    assertThat(session(HALVING.trials(30, 0, 2), false, HALVING).trialsNeeded(brief, onB(0))).isBetween(40, 70);
   }
 }

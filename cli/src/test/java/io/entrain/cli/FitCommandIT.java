@@ -71,7 +71,7 @@ class FitCommandIT {
     JsonNode ofB = effect(network, "B", "A");
     assertThat(ofB.path("change_hz").asDouble()).isBetween(-1.0, 1.0);
     assertThat(ofB.path("range_low_hz").isNull()).isTrue();
-    assertThat(ofB.path("explanation").asText()).containsPattern("about \\d+ trials with this perturbation would determine it");
+    assertThat(ofB.path("explanation").asText()).containsPattern("about \\d+ trials with the perturbation");
     assertThat(network.resolve("perturbations/silence-area-A-from-tone-plus-0.2s-to-tone-plus-400ms-effects.pdf"))
         .isNotEmptyFile();
     assertThat(CommandRun.succeed("perturb", network, "--silence", "area == 'A'", "--from", "0.1s", "--to", "0.4s", "-o", "brief"))
@@ -218,7 +218,8 @@ class FitCommandIT {
     Object[] perturb = {"perturb", network, "--silence", "neuron <= 3", "-n", 2, "--no-plot", "--output", "brief"};
     String effect = CommandRun.succeed(perturb);
     assertOneScreen(effect, "The change in the others is .* Hz in the network.*");
-    assertThat(effect).contains("not checked [1]", "[1] not determined by this recording; about ");
+    assertThat(effect).contains("not checked [1]", "[1] not determined by this recording; so many trials")
+        .containsPattern("needs \\d+ trials");
     perturb[perturb.length - 1] = "text";
     assertThat(network.resolve("perturb.log")).content().isEqualTo(CommandRun.succeed(perturb));
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isPresent();

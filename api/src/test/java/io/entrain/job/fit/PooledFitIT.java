@@ -149,7 +149,8 @@ class PooledFitIT {
   /** In the sessions with light, the others lose 12 and 8 Hz. */
   @Test
   void shouldPoolAnEffectOverTheSessionsThatCanShowIt() {
-    Path stimulations = data.table("light", "name,trials,units,from,to,direction", List.of("light,side == 'on',id < 3,200ms,400ms,inhibit"));
+    Path stimulations =
+        data.table("light", "name,trials,units,from,to,direction", List.of("light,side == 'on',id < 3,200ms,400ms,inhibit"));
     ConversionResult study = data.pooled(
         ConvertOptions.defaults().folds(4).stimulations(stimulations), silenced("a", 8, "off", "on"), silenced("dark", 20, "off"),
         silenced("b", 12, "off", "on"));

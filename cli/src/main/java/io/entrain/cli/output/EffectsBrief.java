@@ -131,7 +131,8 @@ final class EffectsBrief {
       for (EffectVerdict each : effect.verdicts()) {
         brief.row(
             4, tone(each), effect.title(), SafeText.printableWords(each.group()), VerdictOutput.period(effect),
-            VerdictOutput.hz(each.changeHz()), (each.hasRange() ? VerdictOutput.range(each) : word(each)) + " " + footnote(each));
+            VerdictOutput.hz(each.changeHz()),
+            (each.hasRange() || each.trialsNeeded() != null ? VerdictOutput.range(each) : word(each)) + " " + footnote(each));
       }
     }
     addReasons();
@@ -143,7 +144,7 @@ final class EffectsBrief {
   }
 
   private String footnote(EffectVerdict effect) {
-    String reason = effect.explanation();
+    String reason = effect.footnote();
     if (!reasons.contains(reason)) {
       reasons.add(reason);
     }

@@ -167,7 +167,11 @@ public final class VerdictOutput extends JobConsole {
   }
 
   static String range(EffectVerdict effect) {
-    return effect.hasRange() ? hz(effect.rangeLowHz()) + " to " + hz(effect.rangeHighHz()) : "-";
+    return effect.hasRange() ? hz(effect.rangeLowHz()) + " to " + hz(effect.rangeHighHz()) : withoutRange(effect);
+  }
+
+  private static String withoutRange(EffectVerdict effect) {
+    return effect.trialsNeeded() == null ? "-" : "needs " + effect.trialsNeeded() + " trials";
   }
 
   /** All fits share the recorded trials, so the range of a cross-validation is the one that covers theirs. */
@@ -176,7 +180,7 @@ public final class VerdictOutput extends JobConsole {
     return fits.stream().allMatch(EffectVerdict::hasRange)
         ? hz(fits.stream().mapToDouble(EffectVerdict::rangeLowHz).min().orElseThrow()) + " to "
             + hz(fits.stream().mapToDouble(EffectVerdict::rangeHighHz).max().orElseThrow())
-        : "-";
+        : withoutRange(fits.getFirst());
   }
 
   static String verdict(EffectVerdict effect) {

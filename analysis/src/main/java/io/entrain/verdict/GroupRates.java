@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param trialsHz for each condition, the rate in each of its trials
  */
-record TrialRates(List<double[]> trialsHz) {
+record GroupRates(List<double[]> trialsHz) {
   /** With fewer degrees of freedom, the trials give no standard error that is worth the name. */
   private static final int MIN_DEGREES = 3;
 
@@ -20,10 +20,10 @@ record TrialRates(List<double[]> trialsHz) {
   private static final double MIN_OBSERVED = 0.8;
 
   /** The rates in the trials of some tasks; empty if they are too few, or if too few of the neurons were observed in them. */
-  static Optional<TrialRates> of(SpikeTrains trials, int[] tasks, double fromMs, double toMs, int[] neurons) {
+  static Optional<GroupRates> of(SpikeTrains trials, int[] tasks, double fromMs, double toMs, int[] neurons) {
     List<WindowRates> rates = Arrays.stream(tasks).mapToObj(task -> new WindowRates(trials, task, fromMs, toMs, _ -> true)).toList();
     int[] observed = Arrays.stream(neurons).filter(neuron -> rates.stream().noneMatch(each -> Double.isNaN(each.meanHz(neuron)))).toArray();
-    return Optional.of(new TrialRates(rates.stream().map(each -> each.ofGroupHz(observed)).toList()))
+    return Optional.of(new GroupRates(rates.stream().map(each -> each.ofGroupHz(observed)).toList()))
         .filter(found -> observed.length >= MIN_OBSERVED * neurons.length && found.degrees() >= MIN_DEGREES);
   }
 
@@ -61,20 +61,18 @@ record TrialRates(List<double[]> trialsHz) {
   }
 
   /** The 95 % interval of the change from other trials to these. */
-  Range changeFrom(TrialRates undisturbed) {
+  Range changeFrom(GroupRates undisturbed) {
     return Range.around(meanHz() - undisturbed.meanHz(), StrictMath.hypot(marginHz(), undisturbed.marginHz()));
   }
 
-  /** Says how many trials with a perturbation would determine its effect, if they vary like these undisturbed ones. */
-  Optional<String> trialsNeeded() {
+  /**
+   * How many trials with a perturbation would determine its effect, in whole tens, if they vary like these undisturbed ones. If these are
+   * fewer, it takes as many of them, too. 0 if they do not vary.
+   */
+  int trialsNeeded() {
     double errorHz = Range.PRECISION * meanHz() / Range.STANDARD_ERRORS;
     double withExactBaseline = variance() / (errorHz * errorHz);
-    boolean enough = trials() >= 2 * withExactBaseline;
-    double needed = enough ? withExactBaseline / (1 - withExactBaseline / trials()) : 2 * withExactBaseline;
-    return Optional.of(
-        "not determined by this recording; about %d trials with this perturbation%s would determine it to \u00b1%d %% of the rate"
-            .formatted(
-                10 * (long) Math.ceil(needed / 10), enough ? "" : ", and as many without,", Math.round(100 * Range.PRECISION)))
-        .filter(_ -> needed > 0);
+    double needed = withExactBaseline / Math.max(0.5, 1 - withExactBaseline / trials());
+    return (int) (10 * Math.ceil(needed / 10));
   }
 }
