@@ -17,7 +17,6 @@ import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
-import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.method.CouplingSearch;
 import io.entrain.fit.method.FitMethod;
@@ -54,6 +53,9 @@ public final class InitJob {
 
   /** The number of training loops for each task for which couplings are prepared. Results hardly depend on it. */
   private static final int PLANNED_LOOPS = 50;
+
+  /** The same for a network with pulses, which is calibrated for its last loop. A fit needs more, because of its trial currents. */
+  private static final int PLANNED_PULSE_LOOPS = 10;
 
   /** Unlike a fit, an initialisation leaves the input weights to the training. */
   private static final DesignOverrides WITHOUT_REGRESSION = FitSettings.parse("regression=false");
@@ -175,9 +177,7 @@ public final class InitJob {
 
   /** The calibration of a network that no fit makes. */
   public static Provenance.Refinement plannedCalibration(ExperimentConfig config) {
-    FitMethod method = FitMethod.of(config);
-    FitDesign.Training training = method.design(NetworkTraits.generated(false), DesignOverrides.NONE).training();
-    int loops = training.toLastLoop() ? training.defaultLoopsPerTask() : PLANNED_LOOPS;
+    int loops = FitMethod.of(config).generatesActivity() ? PLANNED_PULSE_LOOPS : PLANNED_LOOPS;
     return new Provenance.Refinement(0, loops, false, 0);
   }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param set parameters besides those in {@code entrain.conf}, each written like a line of this file
  * @param couplings whether the request takes back a recorded {@code noCouplings}. It is never stored
  * @param variability whether the network gets trial currents, with which it varies from trial to trial as the recording does; by
- *     default if it has tiled inputs
+ *     default if it has tiled inputs or pulses
  * @param hidden the number of hidden neurons of a network with pulses; by default it follows from the recording
  */
 public record FitSpec(
@@ -115,8 +115,7 @@ public record FitSpec(
    * @throws ConfigException if it cannot
    */
   public void requireSuitableFor(Inputs resolved) {
-    RecordedNetwork.method(resolved)
-        .requireSupported(new FitMethod.Options(couplings, Boolean.TRUE.equals(variability), excitatory != null, hidden));
+    RecordedNetwork.method(resolved).requireSupported(new FitMethod.Options(couplings, excitatory != null, hidden));
   }
 
   /** The value of {@link #variability}, or its default. */

@@ -32,8 +32,8 @@
  * {@link io.entrain.comparison.ComparedResponses} compares those of the {@link io.entrain.metrics.RecordedUnits} with the held-out trials.
  * </ol>
  *
- * <p>A network with <b>pulses</b> has no couplings, and gets its parameters from {@link io.entrain.fit.pulses.PulseParameters}. In place of
- * steps 7 to 9, {@link io.entrain.fit.pulses.HiddenTargets} makes up the targets of its hidden neurons, and
+ * <p>A network with <b>pulses</b> has no couplings, and gets its parameters from {@link io.entrain.fit.pulses.PulseParameters}. Of steps 7
+ * to 9, it has only the trial currents. {@link io.entrain.fit.pulses.HiddenTargets} makes up the targets of its hidden neurons, and
  * {@link io.entrain.fit.pulses.PulseStart} fits all weights to all targets by ridge regression.
  *
  * <p>The package {@code io.entrain.job.fit} runs these steps, locks their directory, and stores their progress.

@@ -176,7 +176,7 @@ class PulseFitIT {
     assertThat(Entrain.fit(killed, recording, FitOptions.defaults().inputs("pulses").hidden(HIDDEN)).ablation())
         .isEqualTo(fitted.ablation());
     assertThatThrownBy(() -> fit(SPEC.withHidden(10))).hasMessageContainingAll("`hidden` 10", "Ni = 192");
-    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(true))).hasMessageContaining("has no trial currents");
+    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(false))).hasMessageContaining("was fitted with `variability`");
   }
 
   @Test
@@ -227,7 +227,6 @@ class PulseFitIT {
     assertThatThrownBy(
         () -> CrossValidationJob.run(new CrossValidationJob.Request(folder, recording, coupled, 1), JobContext.local(1, JobListener.NONE)))
         .hasMessageStartingWith("`couplings`");
-    assertThatThrownBy(() -> fit(SPEC.withVariability(true))).hasMessageStartingWith("`variability`");
     assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withHidden(10))).hasMessageContaining("only a network with `inputs` pulses");
     assertThatThrownBy(() -> SPEC.withHidden(5000)).hasMessage("`hidden` 5000: must be from 0 to 4096");
   }

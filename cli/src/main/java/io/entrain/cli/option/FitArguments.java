@@ -49,7 +49,7 @@ public final class FitArguments {
   @Option(
       names = "--variability",
       description = "Add currents that vary between trials, so that simulated trials have the Fano factors and noise correlations of the "
-          + "recording (default: with tiled inputs).")
+          + "recording (default: with tiled inputs and pulses).")
   private boolean withVariability;
 
   @Option(names = "--no-variability", description = "Leave out these currents. Simulated spikes are then nearly independent.")

@@ -63,7 +63,7 @@ public final class SharedSteps {
     return design.pilot().loopsPerTask() == 0;
   }
 
-  /** Adds {@link TonicWeights}. A balanced network needs none, and one with {@link #trialCurrents} gets them in that step. */
+  /** Adds {@link TonicWeights}. A balanced network needs none, and one with trial currents gets them after these. */
   public Step tonicWeights() {
     boolean needed = variability.isEmpty() && design.pilot().correction() != FitDesign.Correction.TWO_ROUNDS;
     return (network, _) -> needed ? TonicWeights.addTo(network, draft.controlRates()) : network;
@@ -87,7 +87,7 @@ public final class SharedSteps {
         : TargetCorrection.of(draft, errors, before.errors().isEmpty());
   }
 
-  /** Adds the currents of a {@link VariabilityFit}, which lowers the targets, and then the tonic weights for these targets. */
+  /** Adds the currents of a {@link VariabilityFit}, which lowers the targets. */
   public Step trialCurrents() {
     return (network, feedback) -> {
       if (variability.isEmpty()) {
@@ -96,8 +96,15 @@ public final class SharedSteps {
       SynapseTable plastic = network.model().plasticSynapses();
       VariabilityFit fit = new VariabilityFit(variability.get(), draft.cells(), plastic, design.retainedFraction());
       feedback.errors().forEach(errors -> errors.variability().ifPresent(fit::correct));
-      return TonicWeights.addTo(fit.addTo(network), draft.controlRates());
+      return fit.addTo(network);
     };
+  }
+
+  /** Adds the {@link #trialCurrents}, and then the tonic weights for the lowered targets. */
+  public Step trialCurrentsAndTonicWeights() {
+    return (network, feedback) -> variability.isEmpty()
+        ? network
+        : TonicWeights.addTo(trialCurrents().apply(network, feedback), draft.controlRates());
   }
 
   /** Sets the input weights by a {@link RegressionStart}. */

@@ -73,7 +73,8 @@ record Cues() implements FitMethod {
 
   @Override
   public Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
-    List<Step> order = List.of(steps.recurrentWeights(), steps.tonicWeights(), steps.correctedTargets(), steps.trialCurrents());
+    List<Step> order =
+        List.of(steps.recurrentWeights(), steps.tonicWeights(), steps.correctedTargets(), steps.trialCurrentsAndTonicWeights());
     return new Calibration(steps, order, false);
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
   /** The options of a fit that not every method supports, as far as the user has asked for them. */
-  record Options(boolean couplings, boolean variability, boolean cellTypes, @Nullable Integer hidden) {}
+  record Options(boolean couplings, boolean cellTypes, @Nullable Integer hidden) {}
 
   /**
    * Clauses of the methods paragraph. Those that do not apply are empty.

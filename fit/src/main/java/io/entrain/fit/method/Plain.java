@@ -38,7 +38,7 @@ record Plain() implements FitMethod {
 
   @Override
   public Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
-    return new Calibration(steps, List.of(steps.recurrentWeights(), steps.correctedTargets(), steps.trialCurrents()), false);
+    return new Calibration(steps, List.of(steps.recurrentWeights(), steps.correctedTargets(), steps.trialCurrentsAndTonicWeights()), false);
   }
 
   @Override

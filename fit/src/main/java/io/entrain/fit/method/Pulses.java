@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The network gets only a brief pulse at each event, and generates what follows. Hidden neurons stand for the unrecorded circuit. */
 record Pulses() implements FitMethod {
-  /** The number of training loops of each task in a network with pulses. */
-  private static final DesignSetting PULSE_LOOPS = DesignSetting.count("pulse_loops", 10);
+  /** The number of training loops of each task in a network with pulses. With half as many, trial currents cost a point of the score. */
+  private static final DesignSetting PULSE_LOOPS = DesignSetting.count("pulse_loops", 20);
   /** The ridge penalty of a network with pulses, for each row of the targets and times {@code tau_plas}, 1/ms. */
   private static final DesignSetting PULSE_PENALTY = DesignSetting.number("pulse_penalty", 0.03);
 
@@ -69,7 +69,6 @@ record Pulses() implements FitMethod {
   @Override
   public void requireSupported(Options options) {
     refuse(options.couplings(), "`couplings`", "learns mean responses only");
-    refuse(options.variability(), "`variability`", "has no trial currents");
     refuse(options.cellTypes(), "`excitatory`", "has no cell types");
   }
 
@@ -129,7 +128,7 @@ record Pulses() implements FitMethod {
   public Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
     Lazy<PulseStart> start = new Lazy<>(() -> new PulseStart(steps.draft(), neurons, hiddenDesign(settings)));
     Step hiddenTargetsAndAllWeights = (network, _) -> start.get().addTo(network);
-    return new Calibration(steps, List.of(steps.correctedTargets(), hiddenTargetsAndAllWeights), true);
+    return new Calibration(steps, List.of(steps.correctedTargets(), steps.trialCurrents(), hiddenTargetsAndAllWeights), true);
   }
 
   static HiddenDesign hiddenDesign(DesignOverrides settings) {
@@ -157,7 +156,7 @@ record Pulses() implements FitMethod {
 
   @Override
   public boolean hasTrialCurrents(@Nullable Boolean requested) {
-    return false;
+    return !Boolean.FALSE.equals(requested);
   }
 
   @Override
@@ -173,7 +172,7 @@ record Pulses() implements FitMethod {
   @Override
   public Optional<String> whyNoCouplings() {
     return Optional.of(
-        "with `inputs` pulses, it learns mean responses only, without couplings and trial currents, and many other networks would "
-            + "generate the same responses");
+        "with `inputs` pulses, it learns mean responses only, without couplings, and many other networks would generate the same "
+            + "responses");
   }
 }

@@ -113,8 +113,9 @@ record Tiled(boolean signalsCondition) implements FitMethod {
 
   @Override
   public Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
-    List<Step> order =
-        List.of(steps.recurrentWeights(), steps.tonicWeights(), steps.correctedTargets(), steps.trialCurrents(), steps.inputRegression());
+    List<Step> order = List.of(
+        steps.recurrentWeights(), steps.tonicWeights(), steps.correctedTargets(), steps.trialCurrentsAndTonicWeights(),
+        steps.inputRegression());
     return new Calibration(steps, order, steps.design().start().regression());
   }
 

@@ -20,10 +20,10 @@ public record VariabilityErrors(double[] fano, double[][] factors) {
   private static final String FANO = "fano_ratio";
   private static final String FACTORS = "factor_ratio";
 
-  /** Measures simulated trials without stimulations. */
+  /** Measures simulated trials without stimulations. Hidden neurons are left out. */
   public static VariabilityErrors of(SpikeTrains simulated, RecordedVariability recorded) {
     List<int[]> sessions = recorded.neuronsOfSessions();
-    List<SpikeTrains> parts = sessions.size() == 1 ? List.of(simulated) : simulated.split(sessions);
+    List<SpikeTrains> parts = sessions.size() == 1 ? List.of(simulated.ofNeurons(sessions.getFirst())) : simulated.split(sessions);
     VariabilityErrors errors = new VariabilityErrors(new double[recorded.neurons()], new double[sessions.size()][]);
     Parallel.forEach(sessions.size(), session -> {
       int[] neurons = sessions.get(session);

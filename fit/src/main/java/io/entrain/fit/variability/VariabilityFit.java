@@ -55,12 +55,13 @@ public final class VariabilityFit {
   /**
    * Makes the first estimate.
    *
+   * @param cells the transfer functions of the recorded neurons, which hidden ones may follow
    * @param synapses the plastic synapses with their initial weights
    * @param retained the fraction of these weights that is left after training
    */
   public VariabilityFit(RecordedVariability recorded, RicciardiTransfer[] cells, SynapseTable synapses, double retained) {
     this.recorded = recorded;
-    this.cells = cells;
+    this.cells = Arrays.copyOf(cells, recorded.neurons());
     couplings = couplings(synapses, retained, recorded.sessions());
     hzPerCount = 1000 / recorded.windowMs() / Math.sqrt(recorded.timeCourse().varianceInWindow(recorded.windowMs()));
     inputs = ofNeurons(i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
@@ -133,11 +134,11 @@ public final class VariabilityFit {
     }
   }
 
-  /** The same network with trial currents, and with targets that make up for them. */
+  /** The same network with trial currents, and with targets that make up for them. Hidden neurons get none, and keep their targets. */
   public Experiment addTo(Experiment network) {
     List<AveragedTransfer> transfers =
         Parallel.map(cells.length, i -> AveragedTransfer.withVariance(cells[i], inputs[i], variances[i] * hzPerCount * hzPerCount));
-    TrialCurrents currents = currents(transfers);
+    TrialCurrents currents = currents(transfers, network.model().neurons());
     double[] external = network.model().constants().synapses().externalInput();
     double[] tausMs = network.model().constants().synapses().tauPlasMs();
     List<List<double[]>> columns = Parallel.map(cells.length, i -> {
@@ -161,9 +162,9 @@ public final class VariabilityFit {
   }
 
   /** A factor reaches a neuron through its synapses as well, so its own current is only the rest. */
-  private TrialCurrents currents(List<AveragedTransfer> transfers) {
-    TrialCurrents currents =
-        new TrialCurrents(recorded.sessions(), new double[cells.length][FACTORS], new double[cells.length], recorded.timeCourse());
+  private TrialCurrents currents(List<AveragedTransfer> transfers, int allNeurons) {
+    TrialCurrents currents = new TrialCurrents(
+        Arrays.copyOf(recorded.sessions(), allNeurons), new double[allNeurons][FACTORS], new double[allNeurons], recorded.timeCourse());
     double[][] changesHz = new double[cells.length][FACTORS];
     Parallel.forEach(cells.length, i -> {
       double deviation = transfers.get(i).deviation();
@@ -193,9 +194,11 @@ public final class VariabilityFit {
     return IntStream.range(0, tasks.size()).mapToObj(task -> Arrays.copyOfRange(inputs, task * rows, (task + 1) * rows)).toList();
   }
 
+  /** Replaces the targets of the first neurons. */
   private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
     return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
-      double[] values = columns.stream().mapToDouble(column -> column[row]).toArray();
+      double[] values = new double[targets.neurons().size()];
+      Arrays.setAll(values, neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
       return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
     }).toArray(RealArray[]::new));
   }
