@@ -53,7 +53,7 @@ public final class Calibration {
   /** The fraction of the trials in the first run after a regression. */
   private static final double SHORT_RUN = 0.25;
 
-  /** If stimulations are trained, the first run corrects their effects, and the others what that has done to the control conditions. */
+  /** If stimulations are trained, the first runs correct their effects, and the others what that has done to the control conditions. */
   private static final int MIN_RUNS_WITH_STIMULATIONS = 3;
   private static final int MAX_CORRECTIONS = 4;
 
@@ -64,6 +64,7 @@ public final class Calibration {
   private final Optional<RecordedVariability> variability;
   private final List<Step> steps;
   private final boolean beginsWithRegression;
+  private final int runsWithStimulations;
 
   /**
    * One pilot run.
@@ -94,11 +95,17 @@ public final class Calibration {
 
   /** {@code steps}: what turns the draft into each network that is tried, in order. */
   public Calibration(SharedSteps shared, List<Step> steps, boolean beginsWithRegression) {
+    this(shared, steps, beginsWithRegression, MIN_RUNS_WITH_STIMULATIONS);
+  }
+
+  /** {@code runsWithStimulations}: the least number of pilot runs if stimulations are trained. */
+  public Calibration(SharedSteps shared, List<Step> steps, boolean beginsWithRegression, int runsWithStimulations) {
     draft = shared.draft();
     design = shared.design();
     variability = shared.variability();
     this.steps = steps;
     this.beginsWithRegression = beginsWithRegression;
+    this.runsWithStimulations = runsWithStimulations;
   }
 
   /** The last loop of a pilot run; 0 if it is not trained. */
@@ -161,7 +168,7 @@ public final class Calibration {
       PilotErrors left = pilot.apply(new Round(2, "none", 1, () -> once));
       return new Result(TargetCorrection.ofMeanRates(draft, left).applyTo(once), 2);
     }
-    int minRuns = draft.trainsStimulations() ? MIN_RUNS_WITH_STIMULATIONS : beginsWithRegression ? 2 : 1;
+    int minRuns = draft.trainsStimulations() ? runsWithStimulations : beginsWithRegression ? 2 : 1;
     CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()
         ? CouplingFallback.Choice.of(Removal.NONE, calibrate)

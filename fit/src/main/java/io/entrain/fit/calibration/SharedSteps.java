@@ -69,22 +69,29 @@ public final class SharedSteps {
     return (network, _) -> needed ? TonicWeights.addTo(network, draft.controlRates()) : network;
   }
 
-  /** Applies the {@link TargetCorrection} of each pilot run so far. */
+  /** Applies the {@link TargetCorrection} of each pilot run so far. Only the first one corrects the effects of trained stimulations. */
   public Step correctedTargets() {
+    return correctedTargets(1);
+  }
+
+  /** The same if this number of pilot runs correct these effects. */
+  public Step correctedTargets(int effectRuns) {
     return (network, feedback) -> {
       Experiment corrected = network;
       for (int run = 0; run < feedback.errors().size(); run++) {
         Step.Feedback before = new Step.Feedback(feedback.removal(), feedback.errors().subList(0, run));
-        corrected = corrections.computeIfAbsent(feedback.errors().get(run), errors -> correction(errors, before)).applyTo(corrected);
+        boolean ofEffects = run < effectRuns;
+        corrected =
+            corrections.computeIfAbsent(feedback.errors().get(run), errors -> correction(errors, before, ofEffects)).applyTo(corrected);
       }
       return corrected;
     };
   }
 
-  private TargetCorrection correction(PilotErrors errors, Step.Feedback before) {
+  private TargetCorrection correction(PilotErrors errors, Step.Feedback before, boolean ofEffects) {
     return hasFrozenPilots()
         ? TargetCorrection.ofFrozen(draft, errors, recurrentSynapses(before))
-        : TargetCorrection.of(draft, errors, before.errors().isEmpty());
+        : TargetCorrection.of(draft, errors, ofEffects);
   }
 
   /** Adds the currents of a {@link VariabilityFit}, which lowers the targets. */

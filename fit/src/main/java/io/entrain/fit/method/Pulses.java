@@ -46,6 +46,12 @@ record Pulses() implements FitMethod {
   private static final DesignSetting HIDDEN_INHIBITION = DesignSetting.number("hidden_inhibition", 12, DesignSetting.Rule.NON_NEGATIVE);
   private static final DesignSetting HIDDEN_RIDGE = DesignSetting.number("hidden_ridge", 4);
 
+  /**
+   * The number of pilot runs that correct the effects of stimulations. The network can tell a stimulated trial only by noisy spikes, so it
+   * learns only a part of an effect, and of each correction. One more run corrects the control conditions.
+   */
+  private static final int EFFECT_RUNS = 3;
+
   private static final Set<String> SUPPORTED_SOURCES =
       Set.of("rates", "dataset", "time_axis", "rows", "fold", "tasks", "itasks", "stimulus_limit");
 
@@ -128,7 +134,8 @@ record Pulses() implements FitMethod {
   public Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
     Lazy<PulseStart> start = new Lazy<>(() -> new PulseStart(steps.draft(), neurons, hiddenDesign(settings)));
     Step hiddenTargetsAndAllWeights = (network, _) -> start.get().addTo(network);
-    return new Calibration(steps, List.of(steps.correctedTargets(), steps.trialCurrents(), hiddenTargetsAndAllWeights), true);
+    List<Step> order = List.of(steps.correctedTargets(EFFECT_RUNS), steps.trialCurrents(), hiddenTargetsAndAllWeights);
+    return new Calibration(steps, order, true, EFFECT_RUNS + 1);
   }
 
   static HiddenDesign hiddenDesign(DesignOverrides settings) {
