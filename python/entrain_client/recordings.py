@@ -173,7 +173,7 @@ class Comparison(Tables):
 
     @property
     def denoised_difference_error(self) -> float:
-        """Its paired standard error over the held-out trials.
+        """Its paired standard error over the held-out, the training and the simulated trials.
 
         It is NaN if they have too little signal, or if the stored comparison lacks it.
         """

@@ -12,7 +12,7 @@ import io.entrain.comparison.VarianceShare;
  * @param error the standard error of {@code explained}, over neurons and conditions
  * @param baseline the share that is explained without a network, by the mean of the fitted trials
  * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
- * @param differenceError the paired standard error of {@link #denoisedDifference}, over the held-out trials; NaN without a signal
+ * @param differenceError the paired standard error of {@link #denoisedDifference}, over recorded and simulated trials; NaN without a signal
  */
 public record Score(
     String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline,

@@ -33,13 +33,14 @@ public record ComparedResponses(
     Responses all = Responses.of(model, recorded, binMs);
     Responses scored = heldOutFold == 0 ? all : all.with(scoredTrials, binMs);
     Function<SpikeTrains, ResponseVariances> variances =
-        trials -> ResponseVariances.of(all.with(trials, binMs), trials, Baselines.NONE, binMs);
+        trials -> ResponseVariances.of(all.with(trials, binMs), new PairedDifference.Trials(model, trials, 0), Baselines.NONE, binMs);
     SpikeTrains fitted = recorded.select(trial -> trial.fold() != heldOutFold - 1);
     SequencedMap<String, ResponseVariances> groups = new LinkedHashMap<>();
     if (heldOutFold > 0) {
       groups.put("fitted", variances.apply(fitted));
     }
-    groups.put(heldOutFold == 0 ? "all" : VarianceShare.HELD_OUT, ResponseVariances.of(scored, scoredTrials, baselines, binMs));
+    PairedDifference.Trials paired = new PairedDifference.Trials(model, scoredTrials, heldOutFold == 0 ? 0 : fitted.trials().size());
+    groups.put(heldOutFold == 0 ? "all" : VarianceShare.HELD_OUT, ResponseVariances.of(scored, paired, baselines, binMs));
     Map<Integer, ResponseVariances> folds = new LinkedHashMap<>();
     fitted.trials().forEach(trial -> folds.computeIfAbsent(trial.fold(), fold -> variances.apply(fitted.ofFold(fold + 1))));
     return new ComparedResponses(

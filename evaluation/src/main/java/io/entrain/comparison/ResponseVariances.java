@@ -20,14 +20,14 @@ record ResponseVariances(int trialCount, List<Series> series) {
     }
   }
 
-  static ResponseVariances of(Responses responses, SpikeTrains trials, Baselines baselines, double binMs) {
+  static ResponseVariances of(Responses responses, PairedDifference.Trials trials, Baselines baselines, double binMs) {
     BinnedSpikes recorded = responses.recorded();
     Baseline denoised = baselines.denoised();
     List<PairedDifference> paired = denoised == null
         ? Collections.nCopies(recorded.series(), PairedDifference.NONE)
         : PairedDifference.of(responses, trials, denoised, binMs);
     return new ResponseVariances(
-        trials.trials().size(), IntStream.range(0, recorded.series()).filter(recorded::repeated).mapToObj(
+        trials.scored().trials().size(), IntStream.range(0, recorded.series()).filter(recorded::repeated).mapToObj(
             one -> new Series(
                 one % responses.neurons(), recorded.variance(one), recorded.signalVariance(one), responses.explained(one),
                 recorded.explained(baselines.mean(), one), recorded.explained(denoised, one), paired.get(one)))

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +72,45 @@ class PairedDifferenceTest {
     double variance = differences.stream().mapToDouble(share -> share.error() * share.error()).average().orElseThrow();
     assertThat(difference.mean()).isCloseTo(-(1 - networkGain) * (1 - networkGain), within(0.02));
     assertThat(Math.sqrt(variance) / spread).isBetween(0.8, 1.25);
+  }
+
+  /** With two trials of each task, the product of their noises dominates, which the delta method counts twice. */
+  @ParameterizedTest
+  @CsvSource({"20, 0.3, 0, 1.25", "20, 0.3, 0.4, 1.25", "4, 1, 0, 1.6"})
+  void shouldGiveTheSpreadOverRepeatedSimulations(int simulated, double noise, double sharedNoise, double maxRatio) {
+    SpikeTrains recorded = trials(0, 1, 0, 0, false);
+    List<Share> differences = IntStream.rangeClosed(1, REPETITIONS).mapToObj(seed -> {
+      List<Trial> own = trials(seed, 0.6, noise, sharedNoise, false).trials().subList(0, simulated);
+      return score(ComparedResponses.of(new SpikeTrains(NEURONS, BINS * BIN_MS, BIN_MS, own), recorded, BIN_MS, 0, TRUTH));
+    }).map(VarianceShare::denoisedDifference).toList();
+    double spread = Estimate.of(differences.stream().mapToDouble(Share::value).toArray()).error() * Math.sqrt(REPETITIONS);
+    double variance = differences.stream().mapToDouble(share -> share.error() * share.error()).average().orElseThrow();
+    assertThat(Math.sqrt(variance) / spread).isBetween(0.8, maxRatio);
+  }
+
+  @Test
+  void shouldCountNoNoiseThatCancelsInAntitheticPairs() {
+    List<Trial> opposite = Stream.of(0.9, 0.7, 0.3, 0.5).flatMap(gain -> trials(0, gain, 0, 0, false).trials().stream().limit(TASKS))
+        .toList();
+    Function<Boolean, Double> error = antithetic -> score(
+        ComparedResponses.of(
+            new SpikeTrains(NEURONS, BINS * BIN_MS, BIN_MS, antithetic, opposite), trials(0, 1, 0, 0, false), BIN_MS, 0, TRUTH))
+        .denoisedDifference().error();
+    assertThat(error.apply(true)).isCloseTo(0, within(1e-9));
+    assertThat(error.apply(false)).isGreaterThan(0.05);
+  }
+
+  /** As many training trials as held-out ones double the variance. With a constant baseline, the explainable variance adds none. */
+  @Test
+  void shouldAddTheNoiseOfTheTrainingTrials() {
+    SpikeTrains heldOut = trials(1, 1, 1, 0, false);
+    Stream<Trial> training = trials(2, 1, 1, 0, false).trials().stream()
+        .map(trial -> new Trial(trial.task(), 1, trial.timesMs(), trial.neurons(), trial.counts()));
+    SpikeTrains both = new SpikeTrains(NEURONS, BINS * BIN_MS, BIN_MS, Stream.concat(heldOut.trials().stream(), training).toList());
+    Baselines constant = new Baselines(null, _ -> IntStream.range(0, BINS).mapToDouble(_ -> MEAN_COUNT).toArray());
+    Share ofBoth = ComparedResponses.of(trials(0, 0.8, 0, 0, false), both, BIN_MS, 1, constant).shares(List.of()).getLast()
+        .denoisedDifference();
+    assertThat(ofBoth.error() / score(compare(0.8, heldOut, constant)).denoisedDifference().error()).isCloseTo(Math.sqrt(2), within(1e-6));
   }
 
   @Test
