@@ -10,6 +10,7 @@ import io.entrain.comparison.ComparedResponses;
 import io.entrain.comparison.ComparedSessions;
 import io.entrain.comparison.Comparison;
 import io.entrain.comparison.ComparisonResults;
+import io.entrain.comparison.Drift;
 import io.entrain.comparison.LearnedRates;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.Runaways;
@@ -202,7 +203,7 @@ public final class CompareJob {
     ComparisonResults results = results(
         spikes, compared, parts.stream().map(SessionComparison::responses).toList(),
         parts.stream().map(SessionComparison::runaways).toList(), unverified ? "PSTH of the other folds" : "PSTH of the training trials",
-        compared.effects(parts),
+        compared.effects(parts), compared.drift(parts),
         share -> unverified ? share.withTrials(share.trials().equals(VarianceShare.HELD_OUT) ? "fold " + fold : "other") : share);
     ComparisonFolder choice = new ComparisonFolder(network, directory, request, inputs);
     Path folder = folder(choice, results, isScoreOfFit);
@@ -349,7 +350,7 @@ public final class CompareJob {
     ComparisonResults results = results(
         spikes, compared, responses, compared.map((part, model, recorded) -> Runaways.of(part.neurons(), model, recorded)),
         choice.change() instanceof InputChange ? "learned responses, changed alike" : "learned responses",
-        List.of(), UnaryOperator.identity());
+        List.of(), Optional.empty(), UnaryOperator.identity());
     String start = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES))
         .map(trials -> ValueText.plain(Math.rint(fromMs + trials.startMs()) / 1000) + " s after " + trials.event())
         .orElse(ValueText.plain(fromMs) + " ms");
@@ -389,8 +390,10 @@ public final class CompareJob {
       List<Runaways> runaways,
       String baselineName,
       List<StimulationEffect> stimulations,
+      Optional<Drift> drift,
       UnaryOperator<VarianceShare> naming) {
     ComparedResponses responses = compared.join(ofSessions);
+    drift.ifPresent(evident -> reporter.warn(Warning.Kind.DRIFT, evident.describe()));
     variability(responses.comparison()).ifPresent(reporter::warn);
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
     CalciumImaging.describe(neurons).ifPresent(clause -> reporter.warn(Warning.Kind.RECORDING, clause));
@@ -407,7 +410,7 @@ public final class CompareJob {
           InputBalance.mean(
               InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(),
               neurons.rows()),
-          neurons, stimulations, baselineName);
+          neurons, stimulations, baselineName, drift);
       boolean learned = request.perturbation() == null && results.scoredTrials().equals("all") && LearnedTrials.areIn(recording, network);
       return learned ? results.withoutScores() : results;
     }

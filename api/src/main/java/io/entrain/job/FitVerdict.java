@@ -27,6 +27,8 @@ public record FitVerdict(Limit limit, String text) {
     /** Much of what is missing is in a few neurons. */
     NEURONS,
     /** The network is below the baseline with the inputs that it has. That they are the cause is not shown. */
-    INPUTS
+    INPUTS,
+    /** The held-out trials are a contiguous block of a recording that drifts. */
+    DRIFT
   }
 }

@@ -53,7 +53,9 @@ public record Warning(Kind kind, String message) {
     /** A recovery may be due to the synapses alone, or the trials go on at another time. */
     DOUBTED_RECOVERY,
     /** A learned stimulation has an effect that the given type of its neurons cannot have. */
-    CELL_TYPES
+    CELL_TYPES,
+    /** The responses change in the course of the session, so that the score depends on how the folds are made. */
+    DRIFT
   }
 
   public Warning {

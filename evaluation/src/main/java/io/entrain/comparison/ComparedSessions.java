@@ -78,6 +78,11 @@ public final class ComparedSessions {
     return parts.getFirst().psths().map(_ -> SplitPsths.join(parts(), parts.stream().flatMap(part -> part.psths().stream()).toList()));
   }
 
+  /** The drift of the recording; empty unless it is evident. */
+  public Optional<Drift> drift(List<SessionComparison> parts) {
+    return Optional.of(Drift.join(parts.stream().flatMap(part -> part.drift().stream()).toList())).filter(Drift::isEvident);
+  }
+
   private List<SessionPart> parts() {
     return sessions.stream().map(SessionTrials::part).toList();
   }

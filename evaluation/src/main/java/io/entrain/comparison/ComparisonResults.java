@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param neurons what is known of the neurons
  * @param stimulations what stimulations change; may be empty
  * @param baseline name of what explains the responses without a network, such as the mean of other trials
+ * @param drift that of the recording; empty unless trials are held out and it is evident
  */
 public record ComparisonResults(
     Comparison comparison,
@@ -27,7 +28,8 @@ public record ComparisonResults(
     InputBalance balance,
     AttributeTable neurons,
     List<StimulationEffect> stimulations,
-    String baseline) {
+    String baseline,
+    Optional<Drift> drift) {
   /** Neurons hardly respond unless at least this fraction of the variance of their PSTHs is certainly not noise. */
   private static final double MIN_EXPLAINABLE = 0.1;
 
@@ -57,7 +59,7 @@ public record ComparisonResults(
     return new ComparisonResults(
         unscored, shares.stream().map(share -> isTrained(share.neurons()) ? withoutScore(share) : share).toList(),
         areas.stream().map(ComparisonResults::withoutScore).toList(), sessions.stream().map(ComparisonResults::withoutScore).toList(),
-        variability, balance, neurons, stimulations, baseline);
+        variability, balance, neurons, stimulations, baseline, drift);
   }
 
   private static boolean isTrained(String role) {
@@ -80,6 +82,11 @@ public record ComparisonResults(
   /** Whether the network has failed to reproduce responses that the recording has. */
   public boolean isPoorFit() {
     return score().isPoor() && !respondsOnlyToStimulations();
+  }
+
+  /** Whether the held-out trials are a block of a recording that drifts, and the baseline scores much less in them for this reason. */
+  public boolean isLimitedByDrift() {
+    return drift.filter(evident -> evident.explains(score().baseline().value())).isPresent() && score().hasSignal() && !isPoorFit();
   }
 
   public List<StimulationScore> stimulationScores() {

@@ -68,35 +68,73 @@ public final class MeanOfOtherTrials implements Baseline {
     return smoothing.apply(spikes.counts()[series], Math.max(1, spikes.trials()[series]));
   }
 
+  /**
+   * The sums over the folds, neurons and tasks of a cross-validation.
+   *
+   * @param squaredError that of the prediction, without the noise of the predicted trials
+   * @param explainable the variance of the responses without noise
+   */
+  public record CrossValidated(double squaredError, double explainable) {
+    static CrossValidated sum(List<CrossValidated> parts) {
+      return new CrossValidated(
+          parts.stream().mapToDouble(CrossValidated::squaredError).sum(), parts.stream().mapToDouble(CrossValidated::explainable).sum());
+    }
+
+    /** The noise-corrected R²; NaN if noise hides all variance. */
+    public double score() {
+      return explainable > 0 ? 1 - squaredError / explainable : Double.NaN;
+    }
+  }
+
+  /** Scores several divisions of the same trials into folds, with the Gaussian that is best for the first one. */
+  static List<CrossValidated> crossValidate(List<SpikeTrains> divisions, int bins, double binMs) {
+    SpikeTrains first = divisions.getFirst();
+    double[] widthMs = {bestWidthMs(first, first.neurons(), first.tasks(), bins, binMs)};
+    return Parallel.map(divisions, trials -> crossValidate(trials, trials.tasks(), bins, binMs, widthMs)[0]);
+  }
+
   private static double bestWidthMs(SpikeTrains fitted, int neurons, int tasks, int bins, double binMs) {
-    int[] folds = fitted.trials().stream().mapToInt(SpikeTrains.Trial::fold).distinct().sorted().toArray();
-    if (folds.length < 2) {
+    if (folds(fitted).length < 2) {
       return DEFAULT_WIDTH_MS;
     }
-    SpikeTrains some = fitted.everyNth(Math.ceilDiv(neurons, MOST_NEURONS));
-    int parts = (int) Math.ceil(binMs / FINE_MS);
-    double fineMs = binMs / parts;
-    Sums all = BinnedSpikes.sums(some, some.neurons(), tasks, bins * parts, fineMs);
-    List<Smoothing> smoothings = Arrays.stream(WIDTHS_MS).mapToObj(widthMs -> new Smoothing(widthMs, bins, parts, fineMs)).toList();
-    double[] errors = new double[WIDTHS_MS.length];
-    for (int fold : folds) {
-      SpikeTrains own = some.select(trial -> trial.fold() == fold);
-      Sums fine = BinnedSpikes.sums(own, some.neurons(), tasks, bins * parts, fineMs);
-      BinnedSpikes judged = new BinnedSpikes(own, some.neurons(), tasks, bins, binMs);
-      Parallel.forEach(errors.length, width -> errors[width] += error(smoothings.get(width), all, fine, judged));
-    }
-    int best = IntStream.range(0, errors.length).reduce(0, (one, other) -> errors[other] < errors[one] ? other : one);
+    CrossValidated[] scores = crossValidate(fitted.everyNth(Math.ceilDiv(neurons, MOST_NEURONS)), tasks, bins, binMs, WIDTHS_MS);
+    int best = IntStream.range(0, scores.length)
+        .reduce(0, (one, other) -> scores[other].squaredError < scores[one].squaredError ? other : one);
     return WIDTHS_MS[best];
   }
 
-  /** How badly the other trials predict those of a fold, which are given both in fine bins and in those that are judged. */
-  private static double error(Smoothing smoothing, Sums all, Sums fine, BinnedSpikes judged) {
-    return IntStream.range(0, judged.series()).filter(series -> all.trials()[series] > fine.trials()[series]).filter(judged::repeated)
-        .mapToDouble(series -> {
-          double[] others = all.counts()[series].clone();
-          Vectors.addScaled(others, fine.counts()[series], -1);
-          return judged.squaredDistance(smoothing.apply(others, all.trials()[series] - fine.trials()[series]), series);
-        }).sum();
+  private static int[] folds(SpikeTrains trials) {
+    return trials.trials().stream().mapToInt(SpikeTrains.Trial::fold).distinct().sorted().toArray();
+  }
+
+  /** Predicts each fold from the others, with a Gaussian of each of these widths. */
+  private static CrossValidated[] crossValidate(SpikeTrains trials, int tasks, int bins, double binMs, double[] widthsMs) {
+    int parts = (int) Math.ceil(binMs / FINE_MS);
+    double fineMs = binMs / parts;
+    Sums all = BinnedSpikes.sums(trials, trials.neurons(), tasks, bins * parts, fineMs);
+    List<Smoothing> smoothings = Arrays.stream(widthsMs).mapToObj(widthMs -> new Smoothing(widthMs, bins, parts, fineMs)).toList();
+    double[] errors = new double[widthsMs.length];
+    double explainable = 0;
+    for (int fold : folds(trials)) {
+      SpikeTrains own = trials.select(trial -> trial.fold() == fold);
+      Sums fine = BinnedSpikes.sums(own, trials.neurons(), tasks, bins * parts, fineMs);
+      BinnedSpikes judged = new BinnedSpikes(own, trials.neurons(), tasks, bins, binMs);
+      int[] scored = IntStream.range(0, judged.series()).filter(series -> all.trials()[series] > fine.trials()[series])
+          .filter(judged::repeated).toArray();
+      Parallel.forEach(errors.length, width -> errors[width] += error(smoothings.get(width), all, fine, judged, scored));
+      explainable += Arrays.stream(scored).mapToDouble(judged::signalVariance).sum();
+    }
+    double ofAllFolds = explainable;
+    return Arrays.stream(errors).mapToObj(error -> new CrossValidated(error, ofAllFolds)).toArray(CrossValidated[]::new);
+  }
+
+  /** How badly the other trials predict these series of a fold, which are given both in fine bins and in those that are judged. */
+  private static double error(Smoothing smoothing, Sums all, Sums fine, BinnedSpikes judged, int[] scored) {
+    return Arrays.stream(scored).mapToDouble(series -> {
+      double[] others = all.counts()[series].clone();
+      Vectors.addScaled(others, fine.counts()[series], -1);
+      return judged.squaredDistance(smoothing.apply(others, all.trials()[series] - fine.trials()[series]), series);
+    }).sum();
   }
 
   /** Smooths numbers of spikes in fine bins, and adds them up in those to predict. At the ends, the Gaussian is cut. */

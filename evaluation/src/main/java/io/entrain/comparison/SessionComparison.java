@@ -11,10 +11,11 @@ import java.util.function.Predicate;
  *
  * @param rates the smoothed PSTHs; empty if no bins were requested
  * @param psths the unsmoothed ones; also empty if no fold is known to be held out
+ * @param drift empty if no fold is known to be held out
  */
 public record SessionComparison(
     ComparedResponses responses, List<StimulationEffect> effects, Runaways runaways, Optional<ComparedRates> rates,
-    Optional<SplitPsths> psths) {
+    Optional<SplitPsths> psths, Optional<Drift> drift) {
   /**
    * What is compared.
    *
@@ -34,7 +35,14 @@ public record SessionComparison(
           responses(part, model.select(control), recorded.select(control), denoised),
           stimulations.isEmpty() ? List.of() : StimulationEffect.of(model, recorded, fold, part.stimulations(stimulations)),
           Runaways.of(part.neurons(), model, recorded), bins.map(rows -> ComparedRates.of(model, recorded, heldOutFold, rows)),
-          bins.filter(_ -> heldOutFold > 0).map(rows -> SplitPsths.of(model, recorded, heldOutFold, rows)));
+          bins.filter(_ -> heldOutFold > 0).map(rows -> SplitPsths.of(model, recorded, heldOutFold, rows)),
+          drift(recorded.select(control)));
+    }
+
+    private Optional<Drift> drift(SpikeTrains recorded) {
+      return heldOutFold == 0
+          ? Optional.empty()
+          : Optional.of(Drift.of(recorded, heldOutFold, Responses.bins(recorded, recorded, binMs), binMs));
     }
 
     private ComparedResponses responses(SessionPart part, SpikeTrains model, SpikeTrains recorded, Optional<SessionBaseline> denoised) {

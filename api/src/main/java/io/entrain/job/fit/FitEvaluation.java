@@ -4,6 +4,7 @@ import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.Ablation;
+import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.SingleTrialScore;
@@ -138,12 +139,8 @@ record FitEvaluation(
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
-    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value())).map(
-        compared -> compared.results().respondsOnlyToStimulations() && alignment.isEmpty()
-            ? VerdictRules.ONLY_STIMULATIONS
-            : VerdictRules.of(
-                compared.results().score(), compared.results().comparison(), compared.heldOutFold() > 0,
-                FitMethod.of(network.config()), design.start().couplings(), alignment));
+    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
+        .map(compared -> verdict(compared, FitMethod.of(network.config()), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
@@ -152,6 +149,18 @@ record FitEvaluation(
         .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
     boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();
     return new FitJob.Evaluation(loop, comparison, verdict, ablation, trials, determined, alignment.isPresent(), generated, files);
+  }
+
+  private FitVerdict verdict(CompareJob.Result compared, FitMethod method, Optional<String> alignment) {
+    ComparisonResults results = compared.results();
+    if (alignment.isEmpty() && results.respondsOnlyToStimulations()) {
+      return VerdictRules.ONLY_STIMULATIONS;
+    }
+    if (alignment.isEmpty() && results.isLimitedByDrift()) {
+      return VerdictRules.DRIFT;
+    }
+    return VerdictRules
+        .of(results.score(), results.comparison(), compared.heldOutFold() > 0, method, design.start().couplings(), alignment);
   }
 
   /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */

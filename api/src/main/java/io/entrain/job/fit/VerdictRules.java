@@ -22,6 +22,11 @@ final class VerdictRules {
       Limit.NOISE, "Without a stimulation, the responses hardly stand out from the noise, so their score says little. Judge the network by "
           + "the stimulations.");
 
+  /** The verdict if even the baseline misses a block of held-out trials, because the recording drifts. */
+  static final FitVerdict DRIFT = new FitVerdict(
+      Limit.DRIFT, "What limits the result is drift: the held-out trials are a block in which the neurons fire differently, so more trials "
+          + "would not help. Convert with interleaved folds to score the mean of the session, or choose a stable part with `keep_trials`.");
+
   /** Uncertainty of the explained share above which nothing else is said. */
   private static final double MAX_ERROR = 0.1;
 

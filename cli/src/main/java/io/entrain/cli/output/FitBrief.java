@@ -88,7 +88,7 @@ final class FitBrief {
     Estimate baseline = denoised ? study.denoisedBaseline() : study.baseline();
     Estimate difference = denoised ? study.denoisedDifference() : study.difference();
     if (!(baseline.mean() > 0)) {
-      return "The networks cannot be judged: the held-out trials have too little signal.";
+      return "The networks cannot be judged: " + whyNotJudged(FitSummary.first(study.warnings(), Warning.Kind.DRIFT).isPresent());
     } else if (Double.isNaN(difference.error())) {
       return "The networks cannot be judged: only one fold has enough signal for a score.";
     }
@@ -105,12 +105,18 @@ final class FitBrief {
     } else if (compared.heldOutFold() == 0) {
       return "The network is trained, but no trials are known to be held out for a score.";
     } else if (!score.hasSignal() || !score.baseline().isKnown() || score.hasNegativeBaseline()) {
-      return "The network cannot be judged: the held-out trials have too little signal.";
+      return "The network cannot be judged: " + whyNotJudged(compared.results().isLimitedByDrift());
     }
     return "The network " + (score.hasDifference()
         ? relation(difference.value(), difference.error())
         : "has a held-out R\u00b2 of %s, and the PSTH of %s."
             .formatted(percent(score.explained().value()), percent(score.baseline().value())));
+  }
+
+  private static String whyNotJudged(boolean drifts) {
+    return drifts
+        ? "the recording drifts, so that even the baseline misses the held-out trials."
+        : "the held-out trials have too little signal.";
   }
 
   /** How a network compares with its baseline, as the end of a sentence. */
