@@ -23,9 +23,12 @@ import io.entrain.parallel.Parallel;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.SessionPart;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,9 +85,17 @@ record SingleTrialCheck(
     List<String> reasons =
         couplings.stream().flatMap(estimate -> estimate instanceof NotDetermined(String reason) ? Stream.of(reason) : Stream.empty())
             .toList();
-    return 2 * reasons.size() > count
-        ? known.withReason((count == 1 ? "" : "in " + reasons.size() + " of " + count + " checked sessions, ") + reasons.getFirst())
-        : addScore(known, sample, couplings, reporter);
+    return 2 * reasons.size() > count ? known.withReason(describe(reasons, count)) : addScore(known, sample, couplings, reporter);
+  }
+
+  /** Each reason with the number of the checked sessions for which it holds, the most frequent one first. */
+  static String describe(List<String> reasons, int checkedSessions) {
+    if (checkedSessions == 1) {
+      return reasons.getFirst();
+    }
+    return reasons.stream().distinct().sorted(Comparator.comparingInt(reason -> -Collections.frequency(reasons, reason)))
+        .map(reason -> "in " + Collections.frequency(reasons, reason) + " of " + checkedSessions + " checked sessions, " + reason)
+        .collect(Collectors.joining("; "));
   }
 
   /** {@code couplings}: those of each session of the sample. */

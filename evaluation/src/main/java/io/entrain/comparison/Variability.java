@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  */
 public record Variability(int neurons, double windowMs, Measures network, Measures training, Measures heldOut) {
   private static final double MIN_RATE_HZ = 1;
-  private static final int MIN_NEURONS = 4;
+  /** A session with fewer neurons has only a Fano factor. */
+  private static final int MIN_NEURONS_FOR_PAIRS = 4;
   private static final int MIN_SAMPLES = 10;
   private static final int AXES = 5;
   private static final int MAX_IN_PAIRS = 300;
@@ -43,11 +44,11 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
     rows.accept(VarianceShare.HELD_OUT, heldOut);
   }
 
-  /** Measures a session. Empty if no trials are held out, or if there are too few neurons or trials. */
+  /** Measures a session. Empty if no trials are held out, if no neuron counts, or if there are too few trials. */
   static Optional<Variability> of(SpikeTrains model, SpikeTrains recorded, int heldOutFold) {
     SpikeTrains fitted = recorded.select(trial -> trial.fold() != heldOutFold - 1);
     int[] neurons = heldOutFold == 0 ? new int[0] : active(fitted, recorded, model.neurons());
-    if (neurons.length < MIN_NEURONS) {
+    if (neurons.length == 0) {
       return Optional.empty();
     }
     double periodMs = Math.min(model.periodMs(), recorded.periodMs());
@@ -63,6 +64,10 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
 
   private static Variability measure(double windowMs, CountResiduals network, CountResiduals training, CountResiduals heldOut) {
     int neurons = training.fano().length;
+    if (neurons < MIN_NEURONS_FOR_PAIRS) {
+      Function<CountResiduals, Measures> fanoOnly = own -> new Measures(Quantiles.of(own.fano()).median(), Double.NaN, Double.NaN);
+      return new Variability(neurons, windowMs, fanoOnly.apply(network), fanoOnly.apply(training), fanoOnly.apply(heldOut));
+    }
     double[][] axes = training.residuals().leadingAxes(Math.clamp(neurons / 3, 1, AXES));
     double[] recorded = heldOut.noiseCorrelations(MAX_IN_PAIRS);
     ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(own.noiseCorrelations(MAX_IN_PAIRS), recorded);

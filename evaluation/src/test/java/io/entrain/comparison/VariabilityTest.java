@@ -61,6 +61,17 @@ class VariabilityTest {
   }
 
   @Test
+  void shouldCountASessionWithASingleNeuronForTheFanoFactorOnly() {
+    Variability large = Variability.of(trials(1, 0), trials(2, 0), 1).orElseThrow();
+    Variability single = Variability.of(trials(1, 0).everyNth(NEURONS), trials(2, SHARED).everyNth(NEURONS), 1).orElseThrow();
+    Variability pooled = Variability.mean(List.of(large, single)).orElseThrow();
+
+    assertThat(single.heldOut().fanoFactor()).isCloseTo(1.9, within(0.3));
+    assertThat(pooled.neurons()).isEqualTo(NEURONS + 1);
+    assertThat(pooled.heldOut().sharedVariance()).isCloseTo(large.heldOut().sharedVariance(), within(1e-12));
+  }
+
+  @Test
   void shouldLeaveOutTheTrialsInWhichANeuronWasNotObserved() {
     double[] withoutFirst = IntStream.range(0, 2 * NEURONS).mapToDouble(i -> i > 1 ? i % 2 * PERIOD_MS : 0).toArray();
     List<Trial> gaps = trials(1, 0).trials().stream().map(trial -> trial.fold() == 0 ? trial.observedOnly(withoutFirst) : trial).toList();
