@@ -102,6 +102,7 @@ class LargeJobsIT {
       laptop.entrain("fetch", "two");
       laptop.run(Laptop.FIT, "local", inputs);
       laptop.assertSameResults("two", "local");
+      laptop.assertSameFiles("two", "local", "X_trial\\.h5", 1);
       assertThat(Ablation.read(folder.resolve("laptop/two/fit.json"))).isPresent()
           .isEqualTo(Ablation.read(folder.resolve("laptop/local/fit.json")));
     }
