@@ -8,7 +8,7 @@ import numpy as np
 
 from . import arguments, command
 from .command import EntrainError
-from .sessions import Session, has_time_column, session_file, trials_file
+from .sessions import Session, cells_of, has_time_column, session_file, trials_file
 
 _TIMES = ("clock_offset", "source_bin")
 _LISTS_OF_NAMES = ("unit_id", "trial_id", "axes")
@@ -60,7 +60,7 @@ def table_file(table: Any, folder: Path, binned: bool) -> str:
     """The file of a table of sessions. A table in memory is saved in ``folder``, with the sources and trials that it has in memory."""
     if is_path(table):
         return str(os.fspath(table))
-    columns = {name: [_cell(value) for value in table[name]] for name in table.keys()}
+    columns = {name: cells_of(table[name]) for name in table.keys()}
     if "source" not in columns or len({len(cells) for cells in columns.values()}) > 1:
         lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
         raise EntrainError(f"the sessions must have a column source, and as many values in each other column; they have {lengths}")
@@ -92,11 +92,6 @@ def _take_units(columns: Dict[str, List[Any]], row: int) -> Any:
         if not cells[row]:
             units.update(cell.items() if name == "units" and hasattr(cell, "keys") else {name: cell})
     return units or None
-
-
-def _cell(value: Any) -> Any:
-    """A missing value is None, or NaN in a DataFrame."""
-    return "" if value is None or isinstance(value, float) and value != value else value
 
 
 def _kept(file: Path, folder: Path, name: str) -> str:

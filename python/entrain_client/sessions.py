@@ -3,8 +3,9 @@
 import csv
 import os
 import re
+import sys
 from pathlib import Path
-from typing import Any, Iterable, Mapping, Optional, Sequence, Union, cast
+from typing import Any, Iterable, List, Mapping, Optional, Sequence, Union, cast
 
 import h5py
 import numpy as np
@@ -54,8 +55,9 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
             else:
                 target["activity"] = np.asarray(session, dtype=float)
     else:
-        keys = list(dict(session.items())) if hasattr(session, "items") else None
-        _save_units(dict(session.items()) if hasattr(session, "items") else dict(enumerate(session)), file)
+        trains = _spike_trains(session)
+        keys = list(trains) if hasattr(session, "items") else None
+        _save_units(trains, file)
         if hasattr(session, "time_support"):
             with h5py.File(file, "a") as target:
                 target["obs_intervals"] = np.column_stack([session.time_support.start, session.time_support.end])
@@ -71,6 +73,13 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
 def _is_grouped_series(session: Any) -> bool:
     """Whether it is a Series of numbers with several levels in its index, as ``groupby`` returns it."""
     return hasattr(session, "to_frame") and getattr(getattr(session, "index", None), "nlevels", 1) > 1 and session.dtype != object
+
+
+def _spike_trains(session: Any) -> Mapping[Any, Any]:
+    """The spike times of each unit, by its key or its position. A ``Ts`` of pynapple is one unit."""
+    if hasattr(session, "items"):
+        return dict(session.items())
+    return {0: session} if hasattr(session, "time_support") else dict(enumerate(session))
 
 
 def _unit_column(table: Any) -> Optional[str]:
@@ -142,7 +151,7 @@ def stimulations_file(stimulations: Trials, folder: Path) -> str:
     """The file of a table of stimulations, which is saved in ``folder`` if it is in memory. There, times may be numbers of seconds."""
     if isinstance(stimulations, (str, os.PathLike)):
         return os.fspath(stimulations)
-    columns = {name: list(stimulations[name]) for name in stimulations.keys()}
+    columns = {name: cells_of(stimulations[name]) for name in stimulations.keys()}
     for name in {"from", "to"} & set(columns):
         columns[name] = [arguments.time(cell) for cell in columns[name]]
     if "units" in columns:
@@ -150,8 +159,17 @@ def stimulations_file(stimulations: Trials, folder: Path) -> str:
     return str(_save_columns(columns, folder / "stimulations.csv"))
 
 
+def cells_of(column: Iterable[Any]) -> List[Any]:
+    """The cells of a column, with an empty text for each missing value: None, NaN, and ``NA`` and ``NaT`` of pandas."""
+    pandas = sys.modules.get("pandas")
+    na, nat = getattr(pandas, "NA", None), getattr(pandas, "NaT", None)
+    return [
+        "" if cell is None or cell is na or cell is nat or isinstance(cell, (float, np.floating)) and cell != cell else cell
+        for cell in column]
+
+
 def _save_columns(table: Mapping[str, Any], file: Path) -> Path:
-    columns = {name: list(cells) for name, cells in table.items()}
+    columns = {name: cells_of(cells) for name, cells in table.items()}
     if len({len(cells) for cells in columns.values()}) > 1:
         lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
         raise EntrainError(f"{file.stem}: all columns must be equally long; they are {lengths}")
@@ -203,11 +221,9 @@ def _metadata(session: Any) -> Mapping[str, Any]:
 
 
 def _save_frame(frame: Any, file: Path) -> None:
-    """Saves binned activity of pynapple. Its ``count`` gives the centres of bins that begin with the time support."""
-    times = np.asarray(frame.t)
-    centres = len(times) > 1 and np.isclose(2 * (times[0] - frame.time_support.start[0]), times[1] - times[0], rtol=1e-3, atol=0)
+    """Saves binned activity of pynapple, whose times are the centres of the bins."""
     with h5py.File(file, "w") as target:
-        target["bin_centers" if centres else "t"], target["d"] = times, np.asarray(frame.d, dtype=float)
+        target["bin_centers"], target["d"] = np.asarray(frame.t), np.asarray(frame.d, dtype=float)
         target["start"], target["end"] = np.asarray(frame.time_support.start), np.asarray(frame.time_support.end)
         if hasattr(frame, "columns"):
             _save_ids(list(frame.columns), target)
@@ -236,6 +252,7 @@ def _describe_units(columns: Mapping[str, Any], file: Path) -> None:
 
 
 def _column(values: Iterable[Any]) -> Any:
-    """Numbers as they are, and everything else as texts."""
-    column = np.asarray(list(values))
-    return column if column.dtype.kind in "biuf" else np.array([str(value) for value in column.tolist()], dtype=h5py.string_dtype())
+    """Numbers as they are, and everything else as texts. A missing value is NaN among numbers, and empty among texts."""
+    cells = cells_of(values)
+    numbers = np.asarray([np.nan if isinstance(cell, str) and not cell else cell for cell in cells])
+    return numbers if numbers.dtype.kind in "biuf" else np.array([str(cell) for cell in cells], dtype=h5py.string_dtype())

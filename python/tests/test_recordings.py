@@ -14,7 +14,7 @@ import pandas as pd
 
 import entrain_client as entrain
 from entrain_client.progress import Progress
-from entrain_client.sessions import session_file, trials_file
+from entrain_client.sessions import session_file, stimulations_file, trials_file
 from entrain_client.tables import read_table
 
 TRIALS = 20
@@ -130,6 +130,30 @@ class RecordingsTest(unittest.TestCase):
         window = "13ms:413ms"
         counted = self.convert(self.frame(list(session())), window, values="counts").rates_hz
         np.testing.assert_allclose(counted, self.convert(session(), window).rates_hz, atol=1e-3)
+
+    def test_takes_the_times_of_a_restricted_frame_as_centres(self) -> None:
+        frame, window = self.frame(list(session())), "13ms:413ms"
+        expected = self.convert(frame, window, values="counts").rates_hz
+        frame.time_support.start = np.array([-0.001])
+        np.testing.assert_array_equal(self.convert(frame, window, values="counts").rates_hz, expected)
+
+    def test_takes_one_series_of_times_as_one_unit(self) -> None:
+        times = session()[100]
+        series = types.SimpleNamespace(t=times, time_support=types.SimpleNamespace(start=[0], end=[TRIALS]))
+        np.testing.assert_array_equal(self.convert(series).rates_hz, self.convert([times]).rates_hz)
+
+    def test_takes_every_missing_value_of_pandas_as_an_empty_cell(self) -> None:
+        for kind in "object", "string", "category":
+            trials = pd.DataFrame(TABLE)
+            trials["side"] = trials.side.where(trials.index % 7 > 0).astype(kind)
+            units = pd.DataFrame({"area": ["A", np.nan] * 5, "layer": pd.array([None, 5] * 5, dtype="Int64")}).astype({"area": kind})
+            recording = entrain.convert(session(), self.folder / "session.h5", trials, units=units, by="side")
+            self.assertCountEqual(recording.tasks, ["side=left", "side=right"])
+            self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), [0, 7, 14])
+            self.assertEqual(recording.neurons.area.tolist(), ["A", ""] * 5)
+            np.testing.assert_array_equal(recording.neurons.layer, [np.nan, 5] * 5)
+        stimulations = {"name": ["a", "b"], "from": [0.1, np.nan], "to": [pd.NaT, 0.2], "intensity": [pd.NA, 2]}
+        self.assertEqual(Path(stimulations_file(stimulations, self.folder)).read_text().splitlines()[1:], ["a,0.1s,,", "b,,0.2s,2"])
 
     def test_reads_rows_of_unsorted_spike_times(self) -> None:
         times = np.random.default_rng(1).integers(0, 1000 * TRIALS, (10, 300)) / 1000
