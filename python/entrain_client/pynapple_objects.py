@@ -1,6 +1,6 @@
 """Objects of pynapple for recorded and simulated trials, on one clock."""
 
-from typing import Any, Optional, Tuple
+from typing import Any, Dict, Optional, Tuple
 
 import numpy as np
 
@@ -39,9 +39,9 @@ def _keys(units: Record) -> np.ndarray:
     return np.asarray(units.unit_id) if units.unit_id.dtype.kind in "iu" else np.arange(len(units.unit_id))
 
 
-def _metadata(units: Record, order: np.ndarray) -> Record:
-    """pynapple computes the column ``rate`` itself."""
-    return Record((name, np.asarray(column)[order]) for name, column in with_columns(Record(), units, "recorded_", ("rate",)).items())
+def _metadata(units: Record, order: np.ndarray) -> Dict[str, np.ndarray]:
+    """pynapple has its own ``rate`` and ``index``, so columns with these names get a prefix."""
+    return {name: np.asarray(column)[order] for name, column in with_columns(Record(), units, "recorded_", ("rate", "index")).items()}
 
 
 def spike_trains(

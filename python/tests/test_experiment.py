@@ -168,11 +168,13 @@ class SameCodeTest(StoredFits):
         times = {7: [0.25, 5.3, 10.2], 3: [0.45, 5.15, 5.9]}
         trials = {"start_time": [0, 5, 10], "stop_time": [1, 6, 11], "cue": [0.2, 5.1, 10.1], "condition": [2, 1, 2], "trial": [4, 5, 6]}
         options: Dict[str, Any] = {"window": (-0.1, 0.4), "smooth": "none"}
-        recording = entrain.convert(times, self.folder / "a.h5", trials, units={"area": ["X", "Y"]}, align="cue", by="condition", **options)
+        units = {"area": ["X", "Y"], "index": [10, 11]}
+        recording = entrain.convert(times, self.folder / "a.h5", trials, units=units, align="cue", by="condition", **options)
         self.assertEqual(recording.spikes().trials.recorded_trial.tolist(), [5, 4, 6])
         group = recording.to_pynapple()
         self.assertEqual((group[7].t.tolist(), group[3].t.tolist()), ([0.25, 5.3, 10.2], [0.45, 5.15]))
         self.assertEqual(dict(zip(group.keys(), group.get_info("area"))), {7: "X", 3: "Y"})
+        self.assertEqual(dict(zip(group.keys(), group.get_info("recorded_index"))), {7: 10, 3: 11})
         self.assertEqual(list(group.time_support.get_info("recorded_condition")), [2, 1, 2])
         back = entrain.convert(group, self.folder / "b.h5", group.time_support, align="event", by="recorded_condition", **options)
         returned, original = (each.counts()[..., np.argsort(each.unit_ids)] for each in (back, recording))
