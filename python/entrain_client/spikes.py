@@ -109,7 +109,7 @@ class Spikes:
         """A ``TsGroup`` with the metadata ``units``, whose keys are their ids, or their indices if the ids are no integers. Needs pynapple.
 
         The windows of the trials are its ``time_support``, with the metadata ``trials``, and ``event``, the time of the alignment event.
-        The columns ``rate``, ``start_time`` and ``stop_time`` of the recording get the prefix ``recorded_``.
+        The columns ``rate``, ``index``, ``start_time`` and ``stop_time`` of the recording get the prefix ``recorded_``.
 
         Simulated trials follow each other on one clock, ``gap_s`` apart. Recorded ones keep their times, unless their windows touch.
         Then they also follow each other, but the times in their columns stay those of the recording. Time that was not observed is left
