@@ -6,6 +6,9 @@ import numpy as np
 
 from . import display
 
+# The name of the index of a DataFrame with a row for each unit. pandas drops it when it resets the index, and a mask then shows that.
+ROW = "row"
+
 
 class Record(Dict[str, Any]):
     """A dictionary whose entries can also be read as attributes: ``loop.correlation`` is ``loop["correlation"]``."""
@@ -22,7 +25,9 @@ class Record(Dict[str, Any]):
 
         # A user may have added lists and constants to the columns.
         if isinstance(next(iter(self.values()), np.empty(0)), np.ndarray):
-            return pandas.DataFrame({name: np.asarray(each) if isinstance(each, np.ndarray) else each for name, each in self.items()})
+            table = pandas.DataFrame({name: np.asarray(each) if isinstance(each, np.ndarray) else each for name, each in self.items()})
+            table.index.name = ROW if "unit_id" in table and table.unit_id.is_unique else None
+            return table
         return pandas.json_normalize(dict(self))
 
     def __dir__(self) -> List[str]:

@@ -6,6 +6,7 @@ import numpy as np
 
 from .command import EntrainError
 from .identifiers import NeuronIndices, UnitIds
+from .record import ROW
 
 # A filter expression; ids from by_id; rows of a table with ids; the indices of neurons; or a Boolean mask with an entry for each neuron.
 Neurons = Union[str, Mapping[str, Any], Iterable[int], np.ndarray, None]
@@ -28,7 +29,7 @@ class CountedFromOne(np.ndarray):
 def indices(name: str, given: Any, ids: np.ndarray, names: Optional[np.ndarray] = None) -> np.ndarray:
     """The indices of the neurons that the argument ``name`` selects. ``ids``: those of all neurons; ``names``: their keys, if any."""
     if hasattr(given, "dims") and hasattr(given, "to_series"):  # an array of xarray
-        given = given.to_series()
+        given = given.to_series() if given.indexes or given.dtype != bool else given.to_numpy()
     chosen_ids = _ids_in(given)
     if chosen_ids is not None:
         return _of_ids(name, chosen_ids, ids, names)
@@ -74,20 +75,21 @@ def _labels(given: Any) -> Optional[Any]:
 
 
 def _of_mask(name: str, mask: np.ndarray, labels: Any, ids: np.ndarray, names: Optional[np.ndarray]) -> np.ndarray:
-    """A mask of pandas is aligned by its index, whose labels are ids, the rows before the table was sorted, or the column ``neuron``."""
+    """A mask of pandas is aligned by its index, whose labels are ids, the rows of a table from ``to_pandas``, or the column ``neuron``."""
     if labels is not None and labels.name in _ID_COLUMNS:
         return np.sort(_of_ids(name, list(labels[mask]), ids, names))
     if mask.shape != ids.shape:
         raise EntrainError(f"{name}: a Boolean mask of shape {mask.shape}: must have an entry for each of the {len(ids)} neurons")
     rows = np.arange(len(ids))
-    if labels is None or list(labels) == list(rows):
+    if labels is None:
         return np.flatnonzero(mask)
-    meanings = [rows, rows + 1] if labels.name == "neuron" else [rows, ids] if names is None else [rows, ids, names]
+    meanings = {ROW: [rows], "neuron": [rows, rows + 1]}.get(labels.name, [ids] if names is None else [ids, names])
     readings = {tuple(sorted(_positions(labels[mask], keys, name))) for keys in meanings if _are_among(keys, labels)}
-    if not readings and labels.name is None and labels.dtype.kind in "iu" and labels.is_monotonic_increasing:
-        return np.flatnonzero(mask)  # rows were left out of its table, and the others have kept their order
-    if len(readings) != 1:
-        raise EntrainError(f"{name}: the index of this Boolean mask does not say which units it means; give the rows, table[mask]")
+    may_be_reset = labels.name in (None, "index") and _are_among(rows, labels)
+    if len(readings) != 1 or may_be_reset:
+        raise EntrainError(
+            f"{name}: the index of this Boolean mask does not say which units it means, for instance because it was reset; give the rows "
+            "with their ids, table[mask], or mask.to_numpy() if the table has the order of the network")
     return np.array(readings.pop(), dtype=int)
 
 
@@ -127,7 +129,7 @@ def _ordered(values: Any, ids: Optional[List[Any]], keys: Sequence[Any]) -> Any:
     labels = _labels(values)
     if ids is None and isinstance(values, Mapping):
         ids, values = list(values), list(values.values())
-    elif ids is None and labels is not None and (labels.name is not None or list(labels) != list(range(len(labels)))):
+    elif ids is None and labels is not None and (labels.name not in (None, ROW) or list(labels) != list(range(len(labels)))):
         ids = list(labels)
     if ids is None:
         return values

@@ -76,11 +76,21 @@ class SelectionTest(unittest.TestCase):
             self.assertEqual(selected(entrain.by_index(numbers)), [0, 4])
 
     def test_aligns_the_mask_of_a_shuffled_table_by_its_index(self) -> None:
-        table = pd.DataFrame({"unit_id": NETWORK.ids, "neuron": np.arange(1.0, 7), "area": list("ABBBAB")})
+        table = entrain.Record(unit_id=NETWORK.ids, neuron=np.arange(1.0, 7), area=list("ABBBAB")).to_pandas()
+        self.assertEqual(selected(table.area == "A"), [0, 4])
         by_ids = table.set_index("unit_id")
         for seed in range(10):
             for indexed in (table, by_ids, by_ids.rename_axis(None), table.set_index("neuron")):
                 self.assertEqual(selected(indexed.sample(frac=1, random_state=seed).area == "A"), [0, 4])
+
+    def test_refuses_a_mask_whose_index_was_reset(self) -> None:
+        table = entrain.Record(unit_id=NETWORK.ids, area=list("ABBBAB")).to_pandas()
+        ordered = table.sort_values("unit_id", ignore_index=True)
+        merged = pd.DataFrame({"unit_id": ordered.unit_id}).merge(table)
+        for reset in (ordered, table.sort_values("unit_id").reset_index(), ordered.sort_values("area"), merged):
+            with self.assertRaisesRegex(entrain.EntrainError, r"was reset.*table\[mask\]"):
+                selected(reset.area == "A")
+            self.assertCountEqual(selected(reset[reset.area == "A"]), [0, 4])
 
     def test_refuses_a_mask_whose_index_has_no_meaning_or_two(self) -> None:
         mask = np.arange(6) == 4
