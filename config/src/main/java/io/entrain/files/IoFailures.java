@@ -1,6 +1,7 @@
 package io.entrain.files;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -43,6 +44,7 @@ public final class IoFailures {
       case AccessDeniedException _ -> "permission denied";
       case FileAlreadyExistsException _ -> "something else of that name is there already";
       case NotDirectoryException _ -> "it is not a directory";
+      case CharacterCodingException _ -> "its text has an unknown encoding; save it as UTF-8 (in Excel, as 'CSV UTF-8')";
       case FileSystemException system when system.getReason() != null -> system.getReason();
       default -> failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     };

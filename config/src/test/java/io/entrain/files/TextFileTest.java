@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,30 +32,49 @@ class TextFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "UTF-16LE, ''"})
+  @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF"})
   void shouldReadUnicodeWithoutByteOrderMark(String charset, String mark) throws IOException {
     assertThat(read(mark + "area\nCaf\u00E9\n", charset)).isEqualTo("area|Caf\u00E9");
     assertThat(notes).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Caf\u00E9", "Gr\u00F6\u00DFe", "S\u00FC\u00DF", "dire\u00E7\u00E3o", "25\u00A0\u00B0C"})
+  @ValueSource(strings = {"Caf\u00E9", "H\u00F6rrinde", "dire\u00E7\u00E3o", "25\u00A0\u00B0C", "2 \u00B5A \u2013 weak", "5 \u20AC"})
   void shouldSayThatItReadsWindows1252(String word) throws IOException {
     assertThat(read("area\n" + word + "\n", "windows-1252")).isEqualTo("area|" + word);
-    assertThat(notes).singleElement().asString().contains("Windows-1252");
-  }
-
-  @Test
-  void shouldNotReadDamagedUnicodeAsWindows1252() {
-    String damaged = new String("Caf\u00E9s".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1) + "\u00FF";
-    assertThatThrownBy(() -> read(damaged, "ISO-8859-1")).hasMessageContaining("neither UTF-8 nor UTF-16");
+    assertThat(notes).singleElement().asString().contains("windows-1252");
   }
 
   @ParameterizedTest
-  @CsvSource({"windows-1251, \u0434\u0430", "Shift_JIS, \u5DE6\u53F3", "GBK, \u5DE6\u53F3", "x-MacRoman, Caf\u00E9"})
-  void shouldRefuseOtherEncodings(String charset, String text) {
-    assertThatThrownBy(() -> read("area\n" + text, charset)).isInstanceOf(DataFileException.class)
-        .hasMessageContaining("line 2 has characters that are neither UTF-8 nor UTF-16").hasMessageContaining("save the file as UTF-8");
+  @ValueSource(strings = {"UTF-8", "windows-1252"})
+  void shouldReadALetterThatComesAfterManyRows(String charset) throws IOException {
+    assertThat(read("area\n" + "M1\n".repeat(200_000) + "Caf\u00E9\n", charset)).endsWith("M1|Caf\u00E9");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1251, \u0434\u0430", "Shift_JIS, \u5DE6\u53F3"})
+  void shouldReadOtherScripts(String charset, String word) throws IOException {
+    assertThat(read("side\n" + (word + "\n").repeat(100), charset)).endsWith("|" + word);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1252, Gr\u00F6\u00DFe", "windows-1252, S\u00FC\u00DF", "GBK, \u5DE6\u53F3"})
+  void shouldNameTheEncodingThatItHasGuessed(String charset, String word) throws IOException {
+    read("area\n" + word + "\n", charset);
+    assertThat(notes).singleElement().asString().contains("is read as", "if letters in its labels are wrong, save it as 'CSV UTF-8'");
+  }
+
+  @Test
+  void shouldNotReplaceTheBytesOfDamagedUnicode() {
+    String damaged = new String("Caf\u00E9s\n".repeat(9999).getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1) + "\u00FF";
+    assertThatThrownBy(() -> read(damaged, "ISO-8859-1")).hasCauseInstanceOf(CharacterCodingException.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Shift_JIS, \u5DE6\u53F3", "x-MacRoman, Caf\u00E9"})
+  void shouldRefuseAnEncodingThatIsNotDetected(String charset, String text) {
+    assertThatThrownBy(() -> read("area\n" + text, charset)).cause()
+        .isInstanceOfSatisfying(IOException.class, failure -> assertThat(IoFailures.reason(failure)).contains("save it as UTF-8"));
   }
 
   @ParameterizedTest

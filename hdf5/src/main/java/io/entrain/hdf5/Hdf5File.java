@@ -3,7 +3,6 @@ package io.entrain.hdf5;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
-import io.entrain.files.TextBytes;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Attribute;
 import io.jhdf.api.Node;
@@ -218,12 +217,7 @@ public final class Hdf5File implements AutoCloseable {
     if (!TextElements.are(header.type())) {
       throw new DataFileException(path, "dataset " + name, "must contain plain numbers or texts; save each column as a separate dataset");
     }
-    return List.of(elements(name).read(header.type(), allBytes(name, header)));
-  }
-
-  /** What reads the texts of a dataset. */
-  TextElements elements(String name) {
-    return new TextElements(storage(), text -> notes.add(TextBytes.note("dataset " + name, text)));
+    return List.of(new TextElements(storage()).read(header.type(), allBytes(name, header)));
   }
 
   /** What the user should know about the datasets that were read, one line each. */

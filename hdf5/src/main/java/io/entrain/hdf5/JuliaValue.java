@@ -115,7 +115,7 @@ public final class JuliaValue {
   /** The names of all fields, also of those without data. */
   private List<String> declaredFields(ObjectMessages datatype) throws IOException {
     ObjectMessages.Attribute names = datatype.attribute("field_names").orElseThrow(() -> refuse("has an invalid type"));
-    return List.of(file.elements(name).read(DataType.readDataType(names.datatype()), names.data()));
+    return List.of(new TextElements(file.storage()).read(DataType.readDataType(names.datatype()), names.data()));
   }
 
   /** Number of elements; 1 unless it is an array. */
@@ -132,7 +132,7 @@ public final class JuliaValue {
     if (!isText()) {
       throw refuse("must be a text");
     }
-    return read(() -> file.elements(name).read(Objects.requireNonNull(type.plain()), bytes())[0]);
+    return read(() -> new TextElements(file.storage()).read(Objects.requireNonNull(type.plain()), bytes())[0]);
   }
 
   /** The numbers of an array as they are stored, in their {@link #unit}. */
@@ -196,7 +196,7 @@ public final class JuliaValue {
     if (!(parameters.type.plain() instanceof VariableLength)) {
       throw refuse("has an invalid type");
     }
-    return read(() -> at(name, file.elements(name).heapObject(parameters.bytes()).getLong(index * Long.BYTES)));
+    return read(() -> at(name, new TextElements(file.storage()).heapObject(parameters.bytes()).getLong(index * Long.BYTES)));
   }
 
   private JuliaValue part(String partName, JuliaLayout partType, long partCommitted, ByteBuffer data) throws IOException {

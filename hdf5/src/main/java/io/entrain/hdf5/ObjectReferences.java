@@ -46,7 +46,8 @@ record ObjectReferences(Hdf5File file, HdfFile library, ObjectFinder objects) {
     Attribute found = library.getNodeByAddress(address).getAttribute(attribute);
     if (found != null) {
       String[] texts = TextElements.are(found.getDataType()) && !found.isEmpty()
-          ? file.elements(attribute).read(found.getDataType(), found.getBuffer().duplicate().rewind().order(ByteOrder.LITTLE_ENDIAN))
+          ? new TextElements(file.storage())
+              .read(found.getDataType(), found.getBuffer().duplicate().rewind().order(ByteOrder.LITTLE_ENDIAN))
           : new String[0];
       return texts.length > 0 ? texts[0] : "";
     }

@@ -56,7 +56,7 @@ public final class RecordDataset {
       if (!TextElements.are(member.getDataType())) {
         throw new DataFileException(file.path(), what(field), "must contain plain numbers or texts");
       }
-      return List.of(file.elements(name).read(member.getDataType(), bytes(member)));
+      return List.of(new TextElements(file.storage()).read(member.getDataType(), bytes(member)));
     });
   }
 

@@ -8,20 +8,16 @@ import io.jhdf.object.datatype.StringData;
 import io.jhdf.object.datatype.StringData.PaddingType;
 import io.jhdf.object.datatype.VariableLength;
 import io.jhdf.storage.HdfBackingStorage;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 
-/**
- * Reads elements that are texts: of fixed or variable length, or the names of an enumeration.
- *
- * @param guesses receives texts whose character set is a guess
- */
-record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps, Consumer<String> guesses) {
-  TextElements(HdfBackingStorage file, Consumer<String> guesses) {
-    this(file, new HashMap<>(), guesses);
+/** Reads elements that are texts: of fixed or variable length, or the names of an enumeration. */
+record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps) {
+  TextElements(HdfBackingStorage file) {
+    this(file, new HashMap<>());
   }
 
   static boolean are(DataType type) {
@@ -34,7 +30,7 @@ record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps, Consume
    *
    * @param bytes the elements, one after the other
    */
-  String[] read(DataType type, ByteBuffer bytes) throws UnreadableException {
+  String[] read(DataType type, ByteBuffer bytes) throws IOException {
     String[] texts = new String[bytes.remaining() / type.getSize()];
     if (type instanceof EnumDataType names) {
       return (String[]) names.fillData(bytes, new int[] {texts.length}, file);
@@ -42,8 +38,7 @@ record TextElements(HdfBackingStorage file, Map<Long, GlobalHeap> heaps, Consume
     byte[] element = new byte[type.getSize()];
     for (int i = 0; i < texts.length; i++) {
       bytes.get(element);
-      String text =
-          TextBytes.decode(type instanceof VariableLength ? stored(ByteBuffer.wrap(element).order(bytes.order())) : element, guesses);
+      String text = TextBytes.decode(type instanceof VariableLength ? stored(ByteBuffer.wrap(element).order(bytes.order())) : element);
       texts[i] = type instanceof StringData fixed && fixed.getPaddingType() == PaddingType.SPACE_PADDED ? text.stripTrailing() : text;
     }
     return texts;

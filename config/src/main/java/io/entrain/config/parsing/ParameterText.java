@@ -3,13 +3,11 @@ package io.entrain.config.parsing;
 import io.entrain.config.ConfigException;
 import io.entrain.files.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Reads a text file in UTF-8 or UTF-16, with or without byte order mark. Editors and shells write all of these. */
+/** Reads a text file in UTF-8, or in the encoding that its byte order mark states. Editors and shells write both. */
 final class ParameterText {
-  private static final char BYTE_ORDER_MARK = '\uFEFF';
   private static final char REPLACEMENT = '\uFFFD';
 
   /** As programs for old Macs write. HOCON would take all lines after a comment as part of it. */
@@ -24,10 +22,9 @@ final class ParameterText {
    */
   static String read(Path file) {
     try {
-      byte[] bytes = Files.readAllBytes(file);
-      String text = OLD_LINE_END.matcher(new String(bytes, TextFile.unicode(bytes))).replaceAll("\n");
+      String text = OLD_LINE_END.matcher(TextFile.readUnicode(file)).replaceAll("\n");
       requireReadable(file, text);
-      return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+      return text;
     } catch (IOException e) {
       throw new ConfigException(file + ": cannot be read: " + e.getMessage(), e);
     }
@@ -36,9 +33,9 @@ final class ParameterText {
   private static void requireReadable(Path file, String text) {
     String[] lines = text.split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
-      if (ParameterLine.withoutComment(lines[i]).indexOf(REPLACEMENT) >= 0) {
-        String rule = "contains a character that is neither UTF-8 nor UTF-16; save the file as UTF-8";
-        throw new ConfigException("%s: %s (%s:%d)".formatted(lines[i].strip(), rule, file.getFileName(), i + 1));
+      if (ParameterLine.withoutComment(lines[i]).indexOf(REPLACEMENT) >= 0 || lines[i].indexOf(0) >= 0) {
+        String rule = "contains a character that is neither UTF-8 nor UTF-16 with a byte order mark; save the file as UTF-8";
+        throw new ConfigException("%s: %s (%s:%d)".formatted(lines[i].replace("\0", "").strip(), rule, file.getFileName(), i + 1));
       }
     }
   }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParameterTextTest {
   private static final String TEXT = "seed = 1\r\nrefrac = 200 \u00B5s # p\u00E9riode\r\n";
@@ -25,9 +26,16 @@ class ParameterTextTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "UTF-16LE, ''", "UTF-16BE, ''"})
+  @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF"})
   void shouldReadWhatEditorsAndShellsWrite(String charset, String mark) throws IOException {
     assertThat(ParameterText.read(file(mark + TEXT, Charset.forName(charset)))).isEqualTo(TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void shouldRefuseUtf16WithoutAByteOrderMark(String charset) throws IOException {
+    Path file = file(TEXT, Charset.forName(charset));
+    assertThatThrownBy(() -> ParameterText.read(file)).hasMessageStartingWith("seed = 1: ").hasMessageContaining("save the file as UTF-8");
   }
 
   @Test
@@ -36,7 +44,8 @@ class ParameterTextTest {
     assertThatThrownBy(() -> ParameterText.read(file))
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith("refrac = 200 ")
-        .hasMessageEndingWith(": contains a character that is neither UTF-8 nor UTF-16; save the file as UTF-8 (entrain.conf:2)");
+        .hasMessageEndingWith(
+            ": contains a character that is neither UTF-8 nor UTF-16 with a byte order mark; save the file as UTF-8 (entrain.conf:2)");
   }
 
   @Test

@@ -112,7 +112,6 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
           folder, "has several files with " + object + "." + attribute, "must have one, or numbered parts of one: " + parts);
     }
     List<NumpyArray> arrays = parts.stream().map(file -> NumpyArray.read(log.read(file))).toList();
-    arrays.forEach(array -> array.notes().forEach(log::note));
     return arrays.size() == 1 ? arrays.getFirst() : NumpyArray.joined(arrays);
   }
 

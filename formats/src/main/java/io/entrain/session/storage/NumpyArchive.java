@@ -6,15 +6,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /** An archive {@code .npz} with named arrays. A field of a structured array is an array such as {@code trials/start_time}. */
-public record NumpyArchive(Path path, ZipFile zip, Set<String> found) implements ArrayFile, AutoCloseable {
+public record NumpyArchive(Path path, ZipFile zip) implements ArrayFile, AutoCloseable {
   /** Deflate cannot compress better than this. */
   private static final long MAX_RATIO = 1032;
 
@@ -23,7 +21,7 @@ public record NumpyArchive(Path path, ZipFile zip, Set<String> found) implements
 
   public static NumpyArchive open(Path path) throws IOException {
     try {
-      return new NumpyArchive(path, new ZipFile(path.toFile()), new LinkedHashSet<>());
+      return new NumpyArchive(path, new ZipFile(path.toFile()));
     } catch (ZipException e) {
       throw new DataFileException(path, "is not an .npz archive", String.valueOf(e.getMessage()), e);
     }
@@ -70,11 +68,9 @@ public record NumpyArchive(Path path, ZipFile zip, Set<String> found) implements
     ZipEntry entry = zip.getEntry(array + SUFFIX);
     long limit = Math.min(entry.getSize(), Files.size(path) * MAX_RATIO);
     try (InputStream in = zip.getInputStream(entry)) {
-      NumpyArray read = field == name.length()
+      return field == name.length()
           ? NumpyArray.read(path, "array " + name, in, limit)
           : NumpyRecords.field(path, "array " + array, in, limit, name.substring(field + 1));
-      found.addAll(read.notes());
-      return read;
     }
   }
 
@@ -131,10 +127,5 @@ public record NumpyArchive(Path path, ZipFile zip, Set<String> found) implements
   @Override
   public List<NumberGrid> list(String name) {
     throw new DataFileException(path, "array " + name, "is not a list");
-  }
-
-  @Override
-  public List<String> notes() {
-    return List.copyOf(found);
   }
 }

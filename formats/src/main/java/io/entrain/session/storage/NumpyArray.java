@@ -10,16 +10,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,9 +29,8 @@ import java.util.regex.Pattern;
  * @param what name of the array, if the file has several; for messages
  * @param elements all elements in C order: {@code double[]} or {@code String[]}
  * @param exact whole numbers that have more digits than a {@code double}, as texts; otherwise empty
- * @param notes what the user should know
  */
-public record NumpyArray(Path file, String what, long[] shape, Object elements, Optional<String[]> exact, List<String> notes) {
+public record NumpyArray(Path file, String what, long[] shape, Object elements, Optional<String[]> exact) {
   private static final byte[] MAGIC = {(byte) 0x93, 'N', 'U', 'M', 'P', 'Y'};
   private static final int MAX_HEADER = 1 << 16;
   private static final int CHUNK = 1 << 20;
@@ -93,17 +90,21 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
     int length = Math.toIntExact(Arrays.stream(header.shape).reduce(1, Math::multiplyExact));
     if (type.startsWith("U") || type.startsWith("S")) {
       Charset wide = order == ByteOrder.BIG_ENDIAN ? StandardCharsets.UTF_32BE : StandardCharsets.UTF_32LE;
-      Set<String> notes = new LinkedHashSet<>();
-      Function<byte[], String> decoder =
-          type.startsWith("U")
-              ? bytes -> new String(bytes, wide).replace("\0", "")
-              : bytes -> TextBytes.decode(bytes, text -> notes.add(TextBytes.note(what, text)));
-      return new NumpyArray(file, what, header.shape, texts(in, length, size, decoder), Optional.empty(), List.copyOf(notes));
+      String[] texts = new String[length];
+      try {
+        for (int i = 0; i < length; i++) {
+          byte[] bytes = exactly(in, size);
+          texts[i] = type.startsWith("U") ? new String(bytes, wide).replace("\0", "") : TextBytes.decode(bytes);
+        }
+      } catch (CharacterCodingException e) {
+        throw new DataFileException(file, what, IoFailures.reason(e), e);
+      }
+      return new NumpyArray(file, what, header.shape, texts, Optional.empty());
     }
     WholeNumbers exact = new WholeNumbers(type);
     double[] numbers = numbers(in, length, size, type, order, exact);
     double[] ordered = header.fortran ? AxisOrder.reverse(numbers, AxisOrder.reversed(header.shape)) : numbers;
-    return new NumpyArray(file, what, header.shape, ordered, exact.texts(), List.of());
+    return new NumpyArray(file, what, header.shape, ordered, exact.texts());
   }
 
   /**
@@ -122,7 +123,7 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
     Object elements = first.isText()
         ? parts.stream().flatMap(part -> Arrays.stream(part.texts())).toArray(String[]::new)
         : parts.stream().flatMapToDouble(part -> Arrays.stream(part.numbers())).toArray();
-    return new NumpyArray(first.file, first.what, shape, elements, Optional.empty(), List.of());
+    return new NumpyArray(first.file, first.what, shape, elements, Optional.empty());
   }
 
   /** Reads only the size of each dimension. */
@@ -203,14 +204,6 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       throw new EOFException();
     }
     return bytes;
-  }
-
-  private static String[] texts(InputStream in, int length, int size, Function<byte[], String> decoder) throws IOException {
-    String[] texts = new String[length];
-    for (int i = 0; i < length; i++) {
-      texts[i] = decoder.apply(exactly(in, size));
-    }
-    return texts;
   }
 
   /** The digits of whole numbers with 64 bits, if a {@code double} loses some. They are kept from the first such number on. */
