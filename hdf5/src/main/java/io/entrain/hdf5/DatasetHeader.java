@@ -17,11 +17,11 @@ import java.util.Set;
 record DatasetHeader(ObjectMessages messages, long[] shape, long[] maxShape, int elementBytes) {
   private static final int NO_SPACE = 2;
 
-  /** Bit fields and enumerations. */
-  static final Set<Integer> CLASSES_OF_TRUTH_VALUES = Set.of(4, 8);
+  static final Set<Integer> CLASSES_OF_TRUTH_VALUES = Set.of(Datatypes.BIT_FIELD, Datatypes.ENUMERATION);
 
-  /** Classes of datatypes that can be numbers: integers, floating-point numbers, bit fields and enumerations. */
-  private static final Set<Integer> CLASSES_OF_NUMBERS = Set.of(0, 1, 4, 8);
+  /** Classes of datatypes that can be numbers. */
+  private static final Set<Integer> CLASSES_OF_NUMBERS =
+      Set.of(Datatypes.INTEGER, Datatypes.FLOATING_POINT, Datatypes.BIT_FIELD, Datatypes.ENUMERATION);
 
   static DatasetHeader read(HdfBackingStorage file, long address) throws IOException {
     MetadataReader reader = new MetadataReader(file);
@@ -61,11 +61,11 @@ record DatasetHeader(ObjectMessages messages, long[] shape, long[] maxShape, int
 
   /** Class of the datatype, as the specification of HDF5 numbers them. */
   int typeClass() throws IOException {
-    return messages.require(ObjectMessages.DATATYPE).get(0) & 0xF;
+    return Datatypes.classOf(messages.require(ObjectMessages.DATATYPE).get(0));
   }
 
   DataType type() throws IOException {
-    return DataType.readDataType(messages.require(ObjectMessages.DATATYPE));
+    return Datatypes.read(messages.require(ObjectMessages.DATATYPE));
   }
 
   /** Total size in bytes. */

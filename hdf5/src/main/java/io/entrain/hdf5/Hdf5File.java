@@ -4,8 +4,6 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.jhdf.HdfFile;
-import io.jhdf.api.Attribute;
-import io.jhdf.api.Node;
 import io.jhdf.exceptions.HdfException;
 import io.jhdf.object.datatype.CompoundDataType;
 import io.jhdf.object.datatype.VariableLength;
@@ -22,12 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,18 +32,11 @@ import org.jspecify.annotations.Nullable;
  * Not thread-safe.
  */
 public final class Hdf5File implements AutoCloseable {
-  /** Class of the datatype of references. */
-  private static final int REFERENCE = 7;
-
-  /** Class of the datatype of texts and vectors that differ in length. */
-  private static final int VARIABLE_LENGTH = 9;
-
   private final Path path;
   private final FileChannel channel;
   private final HdfFile file;
   private final ObjectFinder objects;
   private final Map<String, Hdf5File> linked = new HashMap<>();
-  private final Set<String> notes = new LinkedHashSet<>();
   private @Nullable ByteBuffer buffer;
 
   private Hdf5File(Path path, FileChannel channel) {
@@ -220,11 +209,6 @@ public final class Hdf5File implements AutoCloseable {
     return List.of(new TextElements(storage()).read(header.type(), allBytes(name, header)));
   }
 
-  /** What the user should know about the datasets that were read, one line each. */
-  public List<String> notes() {
-    return List.copyOf(notes);
-  }
-
   /** A dataset whose elements are records; empty if it is another one. */
   public Optional<RecordDataset> records(String name) {
     return LibraryCall.read(
@@ -242,7 +226,8 @@ public final class Hdf5File implements AutoCloseable {
   public boolean isVectors(String name) {
     return LibraryCall.read(path, "dataset " + name, () -> {
       DatasetHeader header = header(name);
-      return header.typeClass() == VARIABLE_LENGTH && header.type() instanceof VariableLength type && !type.isVariableLengthString();
+      return header.typeClass() == Datatypes.VARIABLE_LENGTH && header.type() instanceof VariableLength type
+          && !type.isVariableLengthString();
     });
   }
 
@@ -280,7 +265,7 @@ public final class Hdf5File implements AutoCloseable {
   public boolean isReferences(String name) {
     return LibraryCall.read(path, "dataset " + name, () -> {
       ByteBuffer type = header(name).messages().require(ObjectMessages.DATATYPE);
-      return (type.get(0) & 0xF) == REFERENCE && (type.get(1) & 0xF) == 0;
+      return Datatypes.classOf(type.get(0)) == Datatypes.REFERENCE && (type.get(1) & 0xF) == 0;
     });
   }
 
@@ -298,19 +283,18 @@ public final class Hdf5File implements AutoCloseable {
    * @throws DataFileException if one of them is not numeric
    */
   public List<Referenced> references(String name) {
-    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, file, objects).datasets(name));
+    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, objects).datasets(name));
   }
 
   /** A text attribute of each object that the references of a dataset point to, or a dataset of that name in it; otherwise empty texts. */
   public List<String> attributesOfReferenced(String name, String attribute) {
-    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, file, objects).texts(name, attribute));
+    return LibraryCall.read(path, "dataset " + name, () -> new ObjectReferences(this, objects).texts(name, attribute));
   }
 
   /** The texts of the dataset that an attribute refers to; empty if there is no such attribute. */
   public Optional<List<String>> textsOfAttribute(String node, String attribute) {
     return LibraryCall.read(path, "attribute " + attribute + " of " + node, () -> {
-      Attribute found = node(node).getAttribute(attribute);
-      return found != null && found.getData() instanceof Long address
+      return attributesOf(node).value(attribute).orElse("") instanceof Long address
           ? Optional.of(texts(attribute, DatasetHeader.read(storage(), address)))
           : Optional.empty();
     });
@@ -320,31 +304,22 @@ public final class Hdf5File implements AutoCloseable {
   Map<String, String> attributes() {
     return LibraryCall.read(path, "attributes of /", () -> {
       Map<String, String> texts = new TreeMap<>();
-      attributes("/").forEach((name, attribute) -> {
-        if (attribute.getData() instanceof String || attribute.getData() instanceof Number) {
-          texts.put(name, String.valueOf(attribute.getData()));
+      ObjectAttributes attributes = attributesOf("/");
+      for (String name : attributes.names()) {
+        try {
+          attributes.value(name).filter(value -> value instanceof String || value instanceof Number)
+              .ifPresent(value -> texts.put(name, value.toString()));
+        } catch (HdfException _) {
+          // jHDF decodes all numbers and strings, so this is something else
         }
-      });
+      }
       return texts;
     });
   }
 
   /** Whether a dataset, a group or the root {@code "/"} has an attribute. */
   public boolean hasAttribute(String node, String name) {
-    return LibraryCall.read(path, node, () -> attributes(node).containsKey(name));
-  }
-
-  /** jHDF reads no attribute of an object if one of them is a region reference. The object then counts as having none. */
-  private Map<String, Attribute> attributes(String node) throws IOException {
-    try {
-      return node(node).getAttributes();
-    } catch (HdfException e) {
-      if (!IoFailures.rootCause(e).contains("Region references")) {
-        throw e;
-      }
-      notes.add("the attributes of " + node + " are left out, because one of them is a region reference");
-      return Map.of();
-    }
+    return LibraryCall.read(path, node, () -> attributesOf(node).names().contains(name));
   }
 
   public String textAttribute(String node, String name) {
@@ -385,7 +360,8 @@ public final class Hdf5File implements AutoCloseable {
   /** Checks that the metadata and attributes of a dataset can be read, and that its data is inside the file. */
   void requireReadable(String name) {
     LibraryCall.read(path, "dataset " + name, () -> {
-      node(name).getAttributes();
+      ObjectAttributes attributes = attributesOf(name);
+      attributes.names().forEach(attributes::stored);
       return DatasetBytes.of(storage(), header(name));
     });
   }
@@ -419,13 +395,12 @@ public final class Hdf5File implements AutoCloseable {
     return DatasetHeader.read(storage(), address.getAsLong());
   }
 
-  /** Opens a dataset or group with jHDF, to read its attributes. */
-  private Node node(String name) throws IOException {
+  private ObjectAttributes attributesOf(String name) throws IOException {
     OptionalLong address = objects.find(name);
     if (address.isEmpty()) {
       throw new DataFileException(path, "no dataset or group " + name, "the file has " + datasetList());
     }
-    return file.getNodeByAddress(address.getAsLong());
+    return ObjectAttributes.of(storage(), address.getAsLong());
   }
 
   private String datasetList() throws IOException {
@@ -436,13 +411,8 @@ public final class Hdf5File implements AutoCloseable {
   }
 
   private Object attribute(String node, String name) {
-    return LibraryCall.read(path, "attribute " + name + " of " + node, () -> {
-      Attribute attribute = node(node).getAttribute(name);
-      if (attribute == null || attribute.getData() == null) {
-        throw new DataFileException(path, node, "has no attribute " + name);
-      }
-      return attribute.getData();
-    });
+    return LibraryCall.read(path, "attribute " + name + " of " + node, () -> attributesOf(node).value(name))
+        .orElseThrow(() -> new DataFileException(path, node, "has no attribute " + name));
   }
 
   List<String> strings(String what, Object value) {

@@ -21,8 +21,9 @@ final class ObjectMessages {
   static final int EXTERNAL_FILES = 0x07;
   static final int LAYOUT = 0x08;
   static final int FILTERS = 0x0B;
+  static final int ATTRIBUTE = 0x0C;
   static final int SYMBOL_TABLE = 0x11;
-  private static final int ATTRIBUTE = 0x0C;
+  static final int ATTRIBUTE_INFO = 0x15;
   private static final int CONTINUATION = 0x10;
 
   private static final int SHARED = 1 << 1;
@@ -65,12 +66,7 @@ final class ObjectMessages {
 
   /** The first message of a type. A shared message, such as a named datatype, is read from the object that contains it. */
   Optional<ByteBuffer> find(int type) throws IOException {
-    for (Message message : messages) {
-      if (message.type == type) {
-        return Optional.of(message.shared ? readShared(message) : message.bytes());
-      }
-    }
-    return Optional.empty();
+    return all(type).stream().findFirst();
   }
 
   /** As {@link #find}, for a message that every valid object of this kind has. */
@@ -79,8 +75,14 @@ final class ObjectMessages {
   }
 
   /** All messages of a type, in order. */
-  List<ByteBuffer> all(int type) {
-    return messages.stream().filter(message -> message.type == type).map(Message::bytes).toList();
+  List<ByteBuffer> all(int type) throws IOException {
+    List<ByteBuffer> found = new ArrayList<>();
+    for (Message message : messages) {
+      if (message.type == type) {
+        found.add(message.shared ? readShared(message) : message.bytes());
+      }
+    }
+    return found;
   }
 
   /** The address of the object that contains a shared message of this one, such as its committed datatype; 0 if it is not shared. */

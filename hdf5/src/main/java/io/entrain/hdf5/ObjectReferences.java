@@ -1,9 +1,7 @@
 package io.entrain.hdf5;
 
 import io.entrain.files.DataFileException;
-import io.jhdf.HdfFile;
-import io.jhdf.api.Attribute;
-import io.jhdf.api.Node;
+import io.jhdf.object.message.AttributeMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -12,7 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /** Follows the references that a dataset consists of. */
-record ObjectReferences(Hdf5File file, HdfFile library, ObjectFinder objects) {
+record ObjectReferences(Hdf5File file, ObjectFinder objects) {
   /** See {@link Hdf5File#references}. */
   List<Hdf5File.Referenced> datasets(String name) throws IOException {
     ByteBuffer addresses = file.allBytes(name, file.header(name));
@@ -23,10 +21,9 @@ record ObjectReferences(Hdf5File file, HdfFile library, ObjectFinder objects) {
       String element = name + ", element " + (found.size() + 1);
       NumberFormat format =
           header.format().orElseThrow(() -> new DataFileException(file.path(), "dataset " + element, "must contain numbers"));
-      Node node = library.getNodeByAddress(address);
-      Attribute type = node.getAttribute("MATLAB_class");
-      String matlabClass = type == null ? "" : file.strings("attribute MATLAB_class", type.getData()).getFirst();
-      boolean empty = node.getAttribute("MATLAB_empty") != null;
+      ObjectAttributes attributes = ObjectAttributes.of(file.storage(), address);
+      String matlabClass = attributes.value("MATLAB_class").map(type -> file.strings("attribute MATLAB_class", type).getFirst()).orElse("");
+      boolean empty = attributes.names().contains("MATLAB_empty");
       found.add(new Hdf5File.Referenced(new NumericDataset(file, element, header, format), matlabClass, empty));
     }
     return found;
@@ -43,11 +40,10 @@ record ObjectReferences(Hdf5File file, HdfFile library, ObjectFinder objects) {
   }
 
   private String described(long address, String attribute) throws IOException {
-    Attribute found = library.getNodeByAddress(address).getAttribute(attribute);
+    AttributeMessage found = ObjectAttributes.of(file.storage(), address).stored(attribute).orElse(null);
     if (found != null) {
-      String[] texts = TextElements.are(found.getDataType()) && !found.isEmpty()
-          ? new TextElements(file.storage())
-              .read(found.getDataType(), found.getBuffer().duplicate().rewind().order(ByteOrder.LITTLE_ENDIAN))
+      String[] texts = TextElements.are(found.getDataType())
+          ? new TextElements(file.storage()).read(found.getDataType(), found.getDataBuffer().rewind().order(ByteOrder.LITTLE_ENDIAN))
           : new String[0];
       return texts.length > 0 ? texts[0] : "";
     }

@@ -35,12 +35,12 @@ sealed interface StorageLayout {
     TREE_2
   }
 
-  /** Decodes the layout message of a dataset. */
+  /** Decodes the layout message of a dataset. Version 5 only widens the entries of chunk indexes, which state their own width. */
   static StorageLayout read(ByteBuffer message, MetadataReader file) throws IOException {
     int version = message.get();
     return switch (version) {
       case 1, 2 -> readOld(message, file);
-      case 3, 4 -> {
+      case 3, 4, 5 -> {
         int kind = message.get();
         yield switch (kind) {
           case 0 -> compact(message, Short.toUnsignedInt(message.getShort()));

@@ -36,7 +36,8 @@ class ChunkedBytesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"chunked-earliest.h5", "chunked-latest.h5", "chunked-long-index.h5", "chunked-plugins.h5", "layout-version-1.h5"})
+      strings = {"chunked-earliest.h5", "chunked-latest.h5", "chunked-long-index.h5", "chunked-plugins.h5", "layout-version-1.h5",
+        "hdf5-2.h5"})
   void shouldReadWhatH5pyReads(String name) throws URISyntaxException {
     try (Hdf5File file = Hdf5File.open(fixture(name))) {
       assertThat(stored(file)).isNotEmpty()

@@ -29,6 +29,34 @@ class Hdf5FileTest {
   }
 
   @Test
+  void shouldReadTheAttributesOfCompressedDatasetsOfHdf5Two() {
+    try (Hdf5File file = Hdf5File.open(fixture("hdf5-2.h5"))) {
+      assertThat(file.textAttribute("single/stored", "unit")).isEqualTo("ms");
+      assertThat(file.integer("tree/stored", "number11")).isEqualTo(11);
+      assertThat(file.hasAttribute("tree/stored", "unit")).isFalse();
+    }
+  }
+
+  @Test
+  void shouldReadTheTruthValuesAndRecordsOfHdf5Two() {
+    try (Hdf5File file = Hdf5File.open(fixture("hdf5-2.h5"))) {
+      assertThat(file.doubles("correct")).containsExactly(1, 0);
+      RecordDataset trials = file.records("trials").orElseThrow();
+      assertThat(trials.numbers("correct").orElseThrow()).containsExactly(1, 0);
+      assertThat(trials.texts("side")).containsExactly("left", "right");
+      assertThat(trials.numbers("start_time").orElseThrow()).containsExactly(1.5, 4);
+    }
+  }
+
+  @Test
+  void shouldReadBytesAsUtf8AndRefuseOthers() {
+    try (Hdf5File file = Hdf5File.open(fixture("hdf5-2.h5"))) {
+      assertThat(file.texts("utf8")).containsExactly("Gr\u00F6\u00DFe");
+      assertThatThrownBy(() -> file.texts("latin1")).isInstanceOf(DataFileException.class).hasMessageContaining("save it as UTF-8");
+    }
+  }
+
+  @Test
   void shouldReadFormatsThatOtherProgramsWrite() {
     try (Hdf5File file = Hdf5File.open(fixture("foreign.h5"))) {
       assertThat(file.shape("big_endian")).containsExactly(3, 4);

@@ -35,9 +35,7 @@ final class ArrayFiles {
   /** Reads the recording in an open file. */
   static Recording recording(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
     Optional<Recording> imaged = Suite2pFormat.readMatlab(file, options, log);
-    Recording recording = imaged.isPresent() ? imaged.get() : ArrayLayout.read(file, options, log);
-    file.notes().forEach(log::note);
-    return recording;
+    return imaged.isPresent() ? imaged.get() : ArrayLayout.read(file, options, log);
   }
 
   /** Opens a file, reads from it and closes it. */

@@ -80,7 +80,6 @@ final class NwbFormat implements RecordingFormat {
             List.of(name),
             used.contains(arrays.identity(name)) ? "is another name of a column that is used" : "it is no column of the units or trials");
       }
-      arrays.notes().forEach(log::note);
       return observed;
     }
   }

@@ -55,9 +55,4 @@ public interface ArrayFile {
   default boolean countsFromOne() {
     return false;
   }
-
-  /** What the user should know of the arrays that were read, one line each. */
-  default List<String> notes() {
-    return List.of();
-  }
 }

@@ -153,11 +153,6 @@ public record Hdf5Arrays(
     return columnMajor;
   }
 
-  @Override
-  public List<String> notes() {
-    return places.values().stream().map(Place::file).distinct().flatMap(each -> each.notes().stream()).toList();
-  }
-
   /** An attribute as text; empty if the array has none of this name. */
   public Optional<String> attribute(String name, String attribute) {
     Place place = place(name);
