@@ -4,6 +4,7 @@ import sys
 from datetime import datetime, timezone
 from pathlib import Path
 
+import h5py
 import numpy as np
 import pandas as pd
 import pynwb
@@ -30,6 +31,7 @@ def write() -> None:
     np.savetxt("expected.txt", np.array([np.nanmean(halves[side::2], axis=0).T for side in (0, 1)]).ravel())
 
     write_nwb(trials, spikes)
+    write_latest(trials[INVALID:], spikes)
     valid = trials[INVALID:].assign(side=lambda table: table.side.astype("category"))
     valid.to_parquet("trials.parquet")
     valid.to_feather("trials.feather")
@@ -60,6 +62,24 @@ def write_typed_cells(trials: pd.DataFrame) -> None:
         for row in book.sheets["Trials"].iter_rows(min_row=2, max_col=len(times)):
             for cell in row:
                 cell.number_format = "mm:ss.000"
+
+
+def write_latest(trials: pd.DataFrame, spikes: "list[np.ndarray]") -> None:
+    """An NWB file in the latest format of HDF5 2, with compression. As in files of NeuroConv, each unit lists all electrodes."""
+    file = pynwb.NWBFile("a test", "test", datetime(2026, 1, 1, tzinfo=timezone.utc))
+    probe = file.create_electrode_group("probe", "probe", "brain", file.create_device("device"))
+    for area in ("TH", "TH", "CTX", "CTX"):
+        file.add_electrode(group=probe, location=area)
+    for peak, (unit, own) in enumerate(zip(UNITS, spikes)):
+        file.add_unit(id=unit, spike_times=own, electrodes=[0, 1, 2, 3], waveform_mean=np.outer([0, -1, 0.3], np.eye(4)[3 - peak]))
+    file.units.spike_times.set_data_io(pynwb.H5DataIO, {"compression": "gzip"})
+    for name in ("cue", "side", "correct"):
+        file.add_trial_column(name, name)
+    for trial in trials.to_dict("records"):
+        file.add_trial(**trial, correct=True)
+    assert h5py.version.hdf5_version_tuple >= (2,)
+    with pynwb.NWBHDF5IO(file=h5py.File("latest.nwb", "w", libver="latest"), mode="w") as target:
+        target.write(file)
 
 
 def write_nwb(trials: pd.DataFrame, spikes: "list[np.ndarray]") -> None:

@@ -79,6 +79,14 @@ class OtherToolsIT {
     assertTrueRates(convert("session.nwb", message.substring(message.lastIndexOf(' ') + 1)));
   }
 
+  @Test
+  void shouldFindTheAreasOfUnitsThatListAllElectrodesInTheLatestFormatOfHdf5() {
+    CommandRun.succeed("convert", folder.resolve("latest.nwb"), folder.resolve("areas.h5"), "--keep-trials", "correct");
+    try (Hdf5File file = Hdf5File.open(folder.resolve("areas.h5"))) {
+      assertThat(file.texts("neurons/area")).containsExactly("CTX", "CTX", "TH", "TH");
+    }
+  }
+
   /** As text, this table has 300 MB. */
   @Test
   void shouldStreamAParquetFileThatIsLargerThanTheHeapAndRefuseTooManySpikesAtOnce() throws IOException, InterruptedException {

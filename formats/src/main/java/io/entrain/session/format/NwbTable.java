@@ -35,6 +35,15 @@ record NwbTable(Hdf5Arrays arrays, String group) {
     return arrays.has(group + column);
   }
 
+  boolean hasNumbers(String column) {
+    return has(column) && arrays.isPlain(group + column);
+  }
+
+  /** Whether the numbers of a column are rows of another table. Files without types have only the names. */
+  boolean hasRowsOfTable(String column) {
+    return arrays.attribute(group + column, "neurodata_type").map("DynamicTableRegion"::equals).orElse(true);
+  }
+
   /** Where the values of each row begin in a column with several values in a row; one more than rows. */
   int[] offsets(String column, int values) {
     double[] ends = arrays.numbers(group + column + INDEX);
