@@ -6,12 +6,12 @@ import io.entrain.files.DataFileException;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.Role;
+import io.entrain.session.storage.NumberGrid;
 import io.entrain.session.storage.NumpyArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  * part1} divide an array. Folders such as {@code #2024-05-06#} contain revisions, of which the newest is read.
  */
 record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
+  static final String INTERVALS = "intervals";
+
   private static final Pattern NAME =
       Pattern.compile("(?:_[a-zA-Z0-9]+_)?(spikes|clusters|channels|trials)\\.(\\w+)((?:\\.[\\w-]+)*)\\.(npy|tsv|csv|pqt)");
   private static final Pattern REVISION = Pattern.compile("#.+#");
@@ -92,11 +94,11 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     return part.matches() ? Double.parseDouble(part.group(2)) : 0;
   }
 
-  /** The files of an attribute, whose name may have a time scale, such as {@code times_ephysClock}. */
+  /** An attribute on the common clock, or else on another one, which the end of its name says, as in {@code times_ephysClock}. */
   Optional<String> attribute(String name) {
     return files.containsKey(name)
         ? Optional.of(name)
-        : files.keySet().stream().filter(attribute -> attribute.startsWith(name + "_")).findFirst();
+        : files.keySet().stream().filter(attribute -> attribute.matches(name + "_[a-zA-Z].*")).findFirst();
   }
 
   /**
@@ -148,18 +150,20 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     names(attribute).forEach(name -> log.use(name, role));
   }
 
-  /** An array with one value for each element, or with intervals; no columns if it is another one. */
+  /** An array with one value for each element, or with intervals on the common clock; no columns if it is another one. */
   private AttributeTable column(String name, NumpyArray array) {
     int rows = array.shape().length == 0 ? 1 : (int) array.shape()[0];
     if (array.length() == rows) {
       return AttributeTable.ofRows(rows).with(name, array.texts());
-    } else if (attribute("intervals").equals(Optional.of(name)) && array.length() == 2 * rows) {
-      double[] values = array.numbers();
-      double[] starts = new double[rows];
-      double[] stops = new double[rows];
-      Arrays.setAll(starts, row -> values[2 * row]);
-      Arrays.setAll(stops, row -> values[2 * row + 1]);
-      return AttributeTable.ofRows(rows).with(Trials.START, starts).with(Trials.STOP, stops);
+    }
+    return name.equals(INTERVALS) ? intervals(array) : AttributeTable.ofRows(0);
+  }
+
+  /** The beginnings and ends in an array with two columns; no columns if it is another one. */
+  static AttributeTable intervals(NumpyArray array) {
+    if (array.shape().length == 2 && array.shape()[1] == 2) {
+      NumberGrid times = new NumberGrid(array.shape(), array.numbers());
+      return AttributeTable.ofRows(times.rows()).with(Trials.START, times.column(0)).with(Trials.STOP, times.column(1));
     }
     return AttributeTable.ofRows(0);
   }

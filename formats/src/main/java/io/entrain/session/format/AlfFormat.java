@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +24,13 @@ import java.util.stream.Stream;
 
 /**
  * A folder with files in the ALF convention of the International Brain Laboratory (see {@link AlfFiles}): {@code spikes.times.npy} (s),
- * {@code spikes.clusters.npy}, and attributes of clusters, channels and trials. Trials may be in a parent folder.
+ * {@code spikes.clusters.npy}, and attributes of clusters, channels and trials. Trials may be in a parent folder. A name such as
+ * {@code intervals_bpod} has times on another clock than the common one.
  */
 final class AlfFormat implements RecordingFormat {
   private static final int MAX_DEPTH = 4;
+
+  private static final String TIMES = "times";
 
   /** Column of tables that do not have a row for each cluster. */
   private static final String CLUSTER = "cluster_id";
@@ -63,17 +67,25 @@ final class AlfFormat implements RecordingFormat {
     return AlfFiles.isRevision(folder) && parent != null ? parent : folder;
   }
 
-  @Override
-  public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
+  /** The folder itself if it has spikes, or else the only one in it that has some. */
+  private static Path sorting(Path source, ReadingLog log) throws IOException {
     List<Path> sortings = sortings(source);
     if (sortings.size() > 1) {
-      throw new DataFileException(source, "contains several probes", "give the folder of one: " + sortings);
+      if (!sortings.getFirst().equals(source.toAbsolutePath().normalize())) {
+        throw new DataFileException(source, "contains several probes or sortings", "give the folder of one: " + sortings);
+      }
+      log.note("the spikes of " + source + " itself are read; other sortings are in " + sortings.subList(1, sortings.size()));
     }
-    Path folder = sortings.getFirst();
+    return sortings.getFirst();
+  }
+
+  @Override
+  public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
+    Path folder = sorting(source, log);
     AlfFiles spikes = AlfFiles.of(folder, "spikes");
     String clusters = spikes.attribute("clusters").orElseThrow(
         () -> new DataFileException(folder, "has no spikes.clusters.npy", "must say which cluster each spike belongs to"));
-    String timesName = spikes.attribute("times").orElseThrow(
+    String timesName = spikes.attribute(TIMES).orElseThrow(
         () -> new DataFileException(folder, "has no spikes.times.npy", "must have the time of each spike"));
     UnitLabels labels = UnitLabels.of(spikes.read(clusters, log).numbers());
     double[] times = spikes.read(timesName, log).numbers();
@@ -85,7 +97,7 @@ final class AlfFormat implements RecordingFormat {
     spikes.use(clusters, Role.SPIKE_UNITS, log);
     options.expectSeconds(log);
     options.toSeconds(times, log);
-    Trials trials = Trials.of(trials(folder, log), options.trialUnit());
+    Trials trials = trials(folder, timesName, options, log);
     Recording recording = SpikesOfUnits.group(times, labels.unitOfSpike(), units(folder, labels.units(), log), trials, log);
     log.ignore(SessionFolder.fileNames(folder), "it is no attribute of clusters, channels or trials");
     return recording;
@@ -105,17 +117,53 @@ final class AlfFormat implements RecordingFormat {
     return table;
   }
 
-  /** The trials of the session, in the folder of the probe or the next one above it. */
-  private static AttributeTable trials(Path folder, ReadingLog log) throws IOException {
-    Path current = folder.toAbsolutePath().normalize();
-    for (int level = 0; level < MAX_DEPTH && current != null; level++) {
-      Map<String, AttributeTable> columns = AlfFiles.of(current, "trials").columns(log);
-      if (!columns.isEmpty()) {
-        return table(columns, log);
-      }
-      current = current.getParent();
+  /** The files of the trials, in the folder of the probe or the next one above it that has some. */
+  private static AlfFiles trialFiles(Path folder) throws IOException {
+    AlfFiles found = AlfFiles.of(folder, "trials");
+    Path above = folder.getParent();
+    for (int level = 1; level < MAX_DEPTH && above != null && found.files().isEmpty(); level++) {
+      found = AlfFiles.of(above, "trials");
+      above = above.getParent();
     }
-    return AttributeTable.ofRows(0);
+    return found;
+  }
+
+  /**
+   * The trials of the session. Times on different clocks are combined only if {@code --dataset} names those that are not on the common one.
+   *
+   * @param spikeTimes the attribute with the times of the spikes
+   */
+  private static Trials trials(Path folder, String spikeTimes, ReadingOptions options, ReadingLog log) throws IOException {
+    AlfFiles files = trialFiles(folder);
+    Trials trials = Trials.of(table(files.columns(log), log), options.trialUnit());
+    boolean hasEvents = trials.table().columns().stream().anyMatch(column -> column.endsWith("_" + TIMES));
+    Optional<String> intervals = files.attribute(AlfFiles.INTERVALS).filter(_ -> !trials.table().has(Trials.START));
+    String clock = spikeTimes.substring(TIMES.length());
+    boolean sameClock = intervals.equals(Optional.of(AlfFiles.INTERVALS + clock));
+    String other = clock.isEmpty() ? "trials." + intervals.orElse("") : "spikes." + spikeTimes;
+    boolean accepted = options.dataset().equals(Optional.of(other));
+    boolean differ = clock.isEmpty()
+        ? intervals.isPresent() && !sameClock
+        : hasEvents || trials.table().has(Trials.START) || intervals.isPresent() && !sameClock;
+    if (accepted) {
+      log.markDatasetFound();
+    } else if (differ && options.trials().separate().isEmpty()) {
+      String remedy = "give --dataset " + other + " if the clocks agree, and also --clock-offset if they differ by a constant";
+      if (!clock.isEmpty() || !hasEvents) {
+        throw new DataFileException(folder, "has spikes and trials on different clocks, as the name " + other + " says", remedy);
+      }
+      log.leaveOut(other, "it is on another clock than the spikes; align to an event, or " + remedy);
+    }
+    if (intervals.isEmpty() || !accepted && !sameClock) {
+      return trials;
+    }
+    files.use(intervals.get(), Role.TRIAL_COLUMN, log);
+    Map<String, AttributeTable> columns = new LinkedHashMap<>();
+    columns.put(intervals.get(), AlfFiles.intervals(files.read(intervals.get(), log)));
+    if (trials.count() > 0) {
+      columns.put("the rest of the trials", trials.table());
+    }
+    return Trials.of(table(columns, log), options.trialUnit());
   }
 
   /** Joins the attributes of clusters to the units that fire. Without a column for it, row i is cluster i. */
