@@ -46,6 +46,7 @@ public record SessionReader(
 
   @Override
   public Recording read(Path first, ReadingOptions options, ReadingLog log) {
+    Suite2pFormat.requireEachPlaneOnce(sources.stream().map(SourceFile::path).toList());
     List<Recording> parts = IntStream.range(0, sources.size()).mapToObj(index -> readSource(index, options, log)).toList();
     if (parts.size() == 1) {
       return parts.getFirst();

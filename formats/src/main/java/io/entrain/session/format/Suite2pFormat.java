@@ -20,13 +20,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A folder of suite2p with the results of one plane: {@code spks.npy}, deconvolved traces (cells, frames), and {@code iscell.npy}. The
- * frame rate is in {@code ops.npy}. The file {@code Fall.mat} has the same for MATLAB.
+ * A folder of suite2p with the results of one plane, or of all: {@code spks.npy}, deconvolved traces (cells, frames), and {@code
+ * iscell.npy}. The frame rate is in {@code ops.npy}, or since suite2p 1 in {@code settings.npy}. The file {@code Fall.mat} has the same for
+ * MATLAB.
  */
 final class Suite2pFormat implements RecordingFormat {
   private static final String TRACES = "spks.npy";
   private static final String CELLS = "iscell.npy";
-  private static final String SETTINGS = "ops.npy";
+  private static final List<String> SETTINGS = List.of("ops.npy", "settings.npy");
+  /** The folder with the cells of all planes beside it. */
+  private static final String COMBINED = "combined";
   private static final int MAX_DEPTH = 3;
 
   @Override
@@ -45,13 +48,30 @@ final class Suite2pFormat implements RecordingFormat {
     }
   }
 
+  /** Whether the cells of a plane are also in one of these folders. */
+  private static boolean isRepeated(Path plane, List<Path> folders) {
+    return String.valueOf(plane.getFileName()).matches("plane\\d+") && folders.contains(plane.resolveSibling(COMBINED));
+  }
+
+  /** Refuses sources that have a plane both by itself and among the combined ones. */
+  static void requireEachPlaneOnce(List<Path> sources) {
+    sources.stream().filter(plane -> isRepeated(plane, sources) && Files.exists(plane.resolve(TRACES))).findFirst().ifPresent(plane -> {
+      throw new DataFileException(
+          plane.resolveSibling(COMBINED), "repeats the cells of " + plane.getFileName(), "give either this folder or the single planes");
+    });
+  }
+
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
-    List<Path> planes = planes(source);
+    List<Path> all = planes(source);
+    List<Path> planes = all.stream().filter(plane -> !isRepeated(plane, all)).toList();
     if (planes.size() > 1) {
       throw new DataFileException(source, "contains several planes", "give the folder of one, or several with --simultaneous: " + planes);
     }
     Path folder = planes.getFirst();
+    if (all.size() > 1) {
+      log.note("the recording is " + folder + ", which has the cells of all planes");
+    }
     log.ignore(
         SessionFolder.fileNames(folder).stream().filter(name -> !name.equals(TRACES) && !name.equals(CELLS)).toList(),
         "activity is read from " + TRACES + ", and what suite2p thinks of the cells from " + CELLS);
@@ -61,12 +81,22 @@ final class Suite2pFormat implements RecordingFormat {
     }
     Path cells = folder.resolve(CELLS);
     Optional<double[]> decisions = Files.exists(cells) ? Optional.of(NumpyArray.read(log.read(cells)).numbers()) : Optional.empty();
-    Optional<Double> hz = PickledNumber.find(folder.resolve(SETTINGS), "fs");
+    Optional<Double> hz = frameRate(folder, log);
     log.use(TRACES, Role.ACTIVITY);
     decisions.ifPresent(_ -> log.use(CELLS, Role.UNIT_COLUMN));
-    hz.ifPresent(_ -> log.use(SETTINGS, Role.SETTING));
     AttributeTable units = cells(cells, decisions, (int) traces.shape()[0], log);
     return recording(new BinnedTable(TRACES, traces.shape(), traces.numbers()), units, hz, options, log);
+  }
+
+  private static Optional<Double> frameRate(Path folder, ReadingLog log) throws IOException {
+    for (String name : SETTINGS) {
+      Optional<Double> hz = PickledNumber.find(folder.resolve(name), "fs");
+      if (hz.isPresent()) {
+        log.use(name, Role.SETTING);
+        return hz;
+      }
+    }
+    return Optional.empty();
   }
 
   /** Reads {@code Fall.mat}; empty if the file is another one, or if the user names another array. */
