@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Writes a network and the script that runs it. */
 public final class NetworkExport {
@@ -44,6 +45,11 @@ public final class NetworkExport {
       }
     }
     return files;
+  }
+
+  /** What the user must add so that the network fires in another simulator; empty if the format has everything. */
+  public static Optional<String> missingParts(ExportedNetwork network, ExportFormat format) {
+    return format == ExportFormat.SONATA ? Optional.of(SonataNetwork.missingParts(network)) : Optional.empty();
   }
 
   private static String text(String resource) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.cell.GlifModel;
+import io.entrain.config.NoiseModel;
 import io.entrain.config.PopulationConfig;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
@@ -36,6 +37,7 @@ final class SonataNetwork {
   /** Group of the attributes of the nodes. */
   private static final String ATTRIBUTES = "nodes/network/0/";
   private static final String DYNAMICS = "dynamics_params";
+  private static final String STIMULUS = "inputs/stimulus.h5";
 
   private final ExportedNetwork network;
   private final AttributeTable attributes;
@@ -89,7 +91,7 @@ final class SonataNetwork {
       if (Arrays.stream(numbers).noneMatch(Double::isNaN)) {
         writer.doubles(ATTRIBUTES + column, numbers);
       } else {
-        writer.texts(ATTRIBUTES + column, IntStream.range(0, numbers.length).mapToObj(row -> described.text(column, row)).toList());
+        writer.variableLengthTexts(ATTRIBUTES + column, described.texts(column));
       }
     }
     writer.doubles(ATTRIBUTES + DYNAMICS + "/V_m", network.initialPotentials());
@@ -103,9 +105,23 @@ final class SonataNetwork {
       double[][] tau = Arrays.stream(tauPlastic).mapToObj(this::tauSyn).toArray(double[][]::new);
       writer.array(ATTRIBUTES + DYNAMICS + "/tau_syn", tau);
     }
-    network.constants().noise().ifPresent(
-        noise -> writer.doubles(ATTRIBUTES + noise.model().name().toLowerCase(Locale.ROOT) + "_noise", noise.amplitude()));
+    network.constants().noise().ifPresent(noise -> writer.doubles(ATTRIBUTES + nameOf(noise.model()), noise.amplitude()));
     write("network/nodes.h5", writer);
+  }
+
+  private static String nameOf(NoiseModel noise) {
+    return noise.name().toLowerCase(Locale.ROOT) + "_noise";
+  }
+
+  /** Says what the reader of a simulator leaves out, and how to add it. */
+  static String missingParts(ExportedNetwork network) {
+    String noise = network.constants().noise().map(
+        each -> " Give each neuron its own Gaussian current, drawn anew in each time step, with the standard deviation "
+            + nameOf(each.model()) + (each.model() == NoiseModel.VOLTAGE ? " * C_m / dt." : "."))
+        .orElse("");
+    return "in another simulator, the network may stay silent until you add what its SONATA reader leaves out; run.py adds all of it. "
+        + "Inject the currents of " + STIMULUS + ", which has a row for each time step from start_ms on, and a column for each neuron."
+        + noise + " Set the values of single neurons in " + ATTRIBUTES + DYNAMICS + " of network/nodes.h5, which NEST does not read";
   }
 
   /** Constants that may differ from neuron to neuron. */
@@ -157,8 +173,9 @@ final class SonataNetwork {
     ExportedNetwork.Stimulus stimulus = network.stimulus();
     long[] shape = {stimulus.rows(), network.neurons()};
     Hdf5Writer writer = file(network).blocks("stimulus", ElementType.FLOAT64, shape, stimulus.rows(), stimulus.row()::apply)
-        .attribute("stimulus", "start_ms", stimulus.onMs());
-    write("inputs/stimulus.h5", writer);
+        .attribute("stimulus", "start_ms", stimulus.onMs()).attribute("stimulus", "dt_ms", network.time().dtMs())
+        .attribute("stimulus", "units", "pA");
+    write(STIMULUS, writer);
   }
 
   private void writeFeedForward(SonataEdges edges) {
@@ -183,6 +200,8 @@ final class SonataNetwork {
     List<Object> nodes = new ArrayList<>(List.of(pair("nodes", "nodes.h5", "node_types.csv")));
     List<Object> edges = new ArrayList<>(List.of(pair("edges", "network_edges.h5", "network_edge_types.csv")));
     Map<String, Object> inputs = new TreeMap<>();
+    inputs.put(
+        "stimulus", Map.of("input_type", "current_clamp", "module", "h5", "input_file", "$BASE_DIR/" + STIMULUS, "node_set", NETWORK));
     if (network.feedForward() > 0) {
       nodes.add(pair("nodes", "feedforward_nodes.h5", "feedforward_node_types.csv"));
       edges.add(pair("edges", "feedforward_edges.h5", "feedforward_edge_types.csv"));

@@ -50,9 +50,10 @@ public final class ExportJob {
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(directory, request.checkpoint())).synapses(experiment);
+    ExportedNetwork network = ExportedNetwork.of(experiment, synapses, request.task(), request.trial());
     List<Path> files = NetworkExport.write(
-        ExportedNetwork.of(experiment, synapses, request.task(), request.trial()),
-        NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), request.format(), folder);
+        network, NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), request.format(), folder);
+    NetworkExport.missingParts(network, request.format()).ifPresent(text -> reporter.warn(Warning.Kind.RUN, text));
     return new Result(files.getFirst(), files, reporter.warnings());
   }
 }

@@ -134,7 +134,17 @@ class ExportCommandIT {
     assertSuccess(CommandRun.of("export", data, "--to", "sonata", "--into", folder.resolve("exported")));
     String program =
         "import h5py; n = h5py.File('exported/network/nodes.h5')['nodes/network/0']; print(n['area'][40].decode(), n['depth'][40])";
-    assertThat(python("-c", program)).isEqualTo("ALM 410.0\n");
+    assertThat(python("-c", program + "; print(h5py.check_string_dtype(n['area'].dtype).length)")).isEqualTo("ALM 410.0\nNone\n");
+  }
+
+  @Test
+  void shouldNameTheStimulusOfSonataAndSayWhatASimulatorMustAdd() throws IOException {
+    Path data = TinyNetwork.in(folder.resolve("data"), "sig = 0.5\n");
+    assertSuccess(CommandRun.of("init", data));
+    CommandRun exported = CommandRun.of("export", data, "--to", "sonata");
+    assertThat(exported.err()).contains("may stay silent", "inputs/stimulus.h5", "voltage_noise * C_m / dt", "dynamics_params");
+    assertThat(data.resolve("sonata/simulation_config.json")).content().contains("current_clamp", "$BASE_DIR/inputs/stimulus.h5");
+    assertThat(CommandRun.of("export", data, "--to", "npz").err()).doesNotContain("silent");
   }
 
   @Test
