@@ -3,21 +3,27 @@ package io.entrain.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cli.output.ExitCode;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a recording to a trained network. */
 class ConvertCommandIT {
@@ -93,8 +99,47 @@ class ConvertCommandIT {
     assertThat(RESULTS.updateAndGet(first -> first.isEmpty() ? results.group(1) : first)).isEqualTo(results.group(1));
   }
 
+  /** The first conversion groups the trials otherwise, and stores them in another order. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--values=counts --source-bin=10ms --axes=time,unit"})
+  void shouldConvertAConvertedRecordingAsItsSource(String reading) throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    Path source = temporary.resolve("source.h5");
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(""));
+    if (reading.isEmpty()) {
+      writer.doubles("spike_times", random.doubles(6000, 0, 100).sorted().toArray());
+      writer.ints("spike_clusters", random.ints(6000, 0, 3).toArray());
+    } else {
+      writer.ints("counts", random.ints(30_000, 0, 9).map(number -> number / 8).toArray(), 10_000, 3);
+    }
+    writer.write(source);
+    StringBuilder table = new StringBuilder("start_time,stop_time,cue,go,side,task\n");
+    for (int start = 3; start < 96; start += 3) {
+      table.append(
+          "%d,%d,%d.5,%d.%d,%s,%s\n".formatted(
+              start, start + 2, start, start + 1, random.nextInt(3), random.nextBoolean() ? "left" : "right", start % 2 == 0 ? "A" : "B"));
+    }
+    String fromSource = reading + " --trials=" + Files.writeString(temporary.resolve("trials.csv"), table);
+    String anew = " --align=go --window=-0.2s:0.4s --by=task --smooth=none";
+    Path first = converted(source, "first.h5", fromSource + " --align=cue --window=-0.2s:1.2s --by=side");
+
+    try (Hdf5File again = Hdf5File.open(converted(first, "again.h5", anew));
+        Hdf5File direct = Hdf5File.open(converted(source, "direct.h5", fromSource + anew))) {
+      assertThat(again.texts("tasks")).containsExactly("task=A", "task=B");
+      assertThat(again.floats("rates")).containsExactly(direct.floats("rates"));
+      assertThat(again.texts("trial_attributes/side")).isEqualTo(direct.texts("trial_attributes/side"));
+    }
+    converted(first, "again.h5", anew + " --folds=2");
+  }
+
+  private Path converted(Path source, String name, String options) {
+    CommandRun.succeed(
+        Stream.concat(Stream.of("convert", source, temporary.resolve(name)), Stream.of(options.strip().split(" (?=--)"))).toArray());
+    return temporary.resolve(name);
+  }
+
   @Test
-  void shouldNotConvertAConvertedRecording() throws IOException {
+  void shouldNotReplaceAnotherRecordingByAConvertedOne() throws IOException {
     assertThat(convert().code()).isZero();
     Path first = temporary.resolve("r.h5");
     Path second = Files.copy(first, temporary.resolve("day2.h5"));

@@ -356,7 +356,11 @@ final class Converter {
   /** The trials with their task and fold, which count from 1; empty cells for trials that are not used. */
   private AttributeTable trials() {
     double[] task = Arrays.stream(plan.task()).mapToDouble(each -> each < 0 ? Double.NaN : each + 1).toArray();
-    AttributeTable table = recording.trials().table().with(ConvertedRecording.TASK, task);
+    AttributeTable table = recording.trials().table();
+    if (table.has(ConvertedRecording.TASK)) {
+      table = table.with(Trials.RECORDED_TASK, table.texts(ConvertedRecording.TASK).toArray(String[]::new));
+    }
+    table = table.with(ConvertedRecording.TASK, task);
     if (plan.folds() > 1) {
       table = table.with(
           FOLD, IntStream.range(0, task.length).mapToDouble(i -> Double.isNaN(task[i]) ? Double.NaN : plan.fold()[i] + 1).toArray());

@@ -57,7 +57,7 @@ final class Preparation {
     moved.ifPresent(_ -> notes.accept(Note.finding(event + " counts from the beginning of each trial, so " + Trials.START + " is added")));
     return moved.or(() -> cleared).<Recording>map(trials -> switch (recording) {
       case SpikeRecording spikes -> new SpikeRecording(spikes.units(), trials, spikes.times(), spikes.offsets(), spikes.observed());
-      case BinnedRecording binned -> binned.with(trials);
+      case BinnedRecording binned -> binned.withTrialTable(trials.table());
     }).orElse(recording);
   }
 

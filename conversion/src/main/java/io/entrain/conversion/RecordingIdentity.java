@@ -14,7 +14,9 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
+import io.entrain.session.Trials;
 import io.entrain.upgrade.EarlierRecordings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +37,7 @@ public final class RecordingIdentity {
   /** Returns a conversion with a provenance to which its checksums are added. */
   static Conversion addTo(Conversion conversion, ObjectNode provenance, ConversionSettings settings) {
     ConvertedRecording result = conversion.result();
-    AttributeTable used = result.trials().select(conversion.trialChoice().kept());
+    AttributeTable used = result.trials().select(conversion.trialChoice().kept()).without(Trials.RECORDED_TASK);
     List<String> groups = result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, "fold");
     Timing timing = result.timing();
     Stream<String> stimulations = result.stimulations().stream()
@@ -73,6 +75,11 @@ public final class RecordingIdentity {
   public static boolean haveSameContent(Session one, Session other) {
     JsonNode content = parse(one.provenance()).path(CONTENT);
     return content.isTextual() && content.equals(parse(other.provenance()).path(CONTENT));
+  }
+
+  /** Whether a recording was converted from a source of this name. */
+  public static boolean isMadeFrom(Session recording, Path source) {
+    return parse(recording.provenance()).path("source").asText().equals(source.toString());
   }
 
   /** Files without the checksums are compared by their origin. */

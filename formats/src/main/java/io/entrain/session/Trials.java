@@ -26,6 +26,9 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   /** Column with the end of each trial, s. */
   public static final String STOP = "stop_time";
 
+  /** Column of a converted recording that keeps the user's column {@code task}, whose place the numbers of the conditions take. */
+  public static final String RECORDED_TASK = "recorded_task";
+
   /** Share of the trials in which a time must be in its trial for a reading of it to be believed. */
   private static final double MOST = 0.9;
   /** With fewer different times of an event, a 0 may be one of them. */

@@ -48,7 +48,9 @@ public final class TrialEvents {
   private static final double LEAST_SHARE = 0.8;
 
   private static final Set<String> NO_EVENTS =
-      Set.of(ConvertedRecording.TASK, "fold", "trial", "id", STOP, SessionPart.COLUMN, TIME_UNIT, SessionPart.REPLACED_COLUMN);
+      Set.of(
+          ConvertedRecording.TASK, Trials.RECORDED_TASK, "fold", "trial", "id", STOP, SessionPart.COLUMN, TIME_UNIT,
+          SessionPart.REPLACED_COLUMN);
 
   private static final Pattern UNIT = Pattern.compile("(?i)_+(m?s|m?secs?|(milli)?seconds?)_*$");
 

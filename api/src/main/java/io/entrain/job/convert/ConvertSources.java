@@ -1,6 +1,7 @@
 package io.entrain.job.convert;
 
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.RecordingIdentity;
 import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
 import io.entrain.recording.ConvertedRecording;
@@ -65,8 +66,19 @@ public record ConvertSources(List<Path> paths, boolean simultaneous, boolean blo
     }
     for (SourceFile file : files) {
       if (ConvertedRecording.session(file.path()).isPresent()) {
-        throw new ConfigException(file.path() + ": is converted already; give the recordings themselves");
+        requireAlone(file.path(), files.size(), target);
       }
+    }
+  }
+
+  /** A pattern such as {@code *.h5} also finds the results of earlier conversions, which would be pooled, or replaced as the target. */
+  private static void requireAlone(Path converted, int sources, @Nullable Path target) {
+    if (sources > 1) {
+      throw new ConfigException(converted + ": is converted already; to pool sessions, give the recordings themselves");
+    }
+    if (target != null && ConvertedRecording.session(target).filter(old -> !RecordingIdentity.isMadeFrom(old, converted)).isPresent()) {
+      throw new ConfigException(
+          converted + ": is converted already, and " + target + " was made from another file; name a new file as the last argument");
     }
   }
 }

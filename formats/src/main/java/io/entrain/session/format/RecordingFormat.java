@@ -45,7 +45,7 @@ public interface RecordingFormat {
     List<RecordingFormat> formats = new ArrayList<>(
         List.of(
             new NwbFormat(), new PhyFormat(), new AlfFormat(), new SpikeInterfaceFormat(), new Suite2pFormat(), new CaimanFormat(),
-            new MatlabFormat(), new Hdf5Format(), new NumpyFormat(), new CsvFormat()));
+            new MatlabFormat(), new ConvertedFormat(), new Hdf5Format(), new NumpyFormat(), new CsvFormat()));
     formats.add(new SessionFolder(List.copyOf(formats)));
     return formats;
   }

@@ -7,6 +7,7 @@ import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
+import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Meaning;
 import io.entrain.session.Trials;
 import io.entrain.session.arrays.ArrayChoice;
@@ -61,6 +62,10 @@ public final class TrialFile {
     } else if (path.toString().matches("(?i).*\\.npy")) {
       NumpyFile file = new NumpyFile(path, NumpyArray.read(log.read(path)), "trials");
       return Trials.of(new Descriptions(NamedArray.of(file), options.trialUnit(), log).trials(), options.trialUnit());
+    } else if (new ConvertedFormat().recognises(path)) {
+      try (Hdf5File file = Hdf5File.open(log.read(path))) {
+        return ConvertedFormat.trials(file);
+      }
     } else if (!Files.exists(path) || !ArrayFiles.recognises(path)) {
       Optional<AttributeTable> sheet = sheet(log.read(path), options, log);
       return Trials.of(sheet.isPresent() ? sheet.get() : table(path, log), options.trialUnit());
