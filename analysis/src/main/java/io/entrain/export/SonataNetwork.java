@@ -117,7 +117,7 @@ final class SonataNetwork {
   static String missingParts(ExportedNetwork network) {
     String noise = network.constants().noise().map(
         each -> " Give each neuron its own Gaussian current, drawn anew in each time step, with the standard deviation "
-            + nameOf(each.model()) + (each.model() == NoiseModel.VOLTAGE ? " * C_m / dt." : "."))
+            + nameOf(each.model()) + (each.model() == NoiseModel.VOLTAGE ? " * C_m * (1 / dt - 1 / tau_m)." : "."))
         .orElse("");
     return "in another simulator, the network may stay silent until you add what its SONATA reader leaves out; run.py adds all of it. "
         + "Inject the currents of " + STIMULUS + ", which has a row for each time step from start_ms on, and a column for each neuron."

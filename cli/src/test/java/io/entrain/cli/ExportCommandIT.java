@@ -142,7 +142,7 @@ class ExportCommandIT {
     Path data = TinyNetwork.in(folder.resolve("data"), "sig = 0.5\n");
     assertSuccess(CommandRun.of("init", data));
     CommandRun exported = CommandRun.of("export", data, "--to", "sonata");
-    assertThat(exported.err()).contains("may stay silent", "inputs/stimulus.h5", "voltage_noise * C_m / dt", "dynamics_params");
+    assertThat(exported.err()).contains("may stay silent", "inputs/stimulus.h5", "voltage_noise * C_m", "dynamics_params");
     assertThat(data.resolve("sonata/simulation_config.json")).content().contains("current_clamp", "$BASE_DIR/inputs/stimulus.h5");
     assertThat(CommandRun.of("export", data, "--to", "npz").err()).doesNotContain("silent");
   }
