@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,8 +23,8 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * Opens a file in the encoding that juniversalchardet detects. Reading fails at bytes that are no text in it. The library's own reader
-   * would replace them, so that different labels could become equal.
+   * Opens a file in the encoding that juniversalchardet detects. Reading throws a {@link DataFileException} at bytes that are no text in
+   * it. The library's own reader would replace them, so that different labels could become equal.
    *
    * @param notes receives a note if the encoding is not one of Unicode, because it is then a guess
    */
@@ -32,7 +33,16 @@ public final class TextFile {
     if (!charset.name().matches("UTF-.*|US-ASCII")) {
       notes.accept(file + " is read as " + charset + "; if letters in its labels are wrong, save it as 'CSV UTF-8'");
     }
-    return new BufferedReader(new InputStreamReader(new UnicodeBOMInputStream(Files.newInputStream(file)), charset.newDecoder()));
+    return new BufferedReader(new InputStreamReader(new UnicodeBOMInputStream(Files.newInputStream(file)), charset.newDecoder()) {
+      @Override
+      public int read(char[] text, int offset, int length) throws IOException {
+        try {
+          return super.read(text, offset, length);
+        } catch (CharacterCodingException e) {
+          throw IoFailures.reading(file, e);
+        }
+      }
+    });
   }
 
   /** Reads a whole file in the encoding that its byte order mark states, which is UTF-8 without one. Other bytes become U+FFFD. */

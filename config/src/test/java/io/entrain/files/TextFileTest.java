@@ -73,8 +73,8 @@ class TextFileTest {
   @ParameterizedTest
   @CsvSource({"Shift_JIS, \u5DE6\u53F3", "x-MacRoman, Caf\u00E9"})
   void shouldRefuseAnEncodingThatIsNotDetected(String charset, String text) {
-    assertThatThrownBy(() -> read("area\n" + text, charset)).cause()
-        .isInstanceOfSatisfying(IOException.class, failure -> assertThat(IoFailures.reason(failure)).contains("save it as UTF-8"));
+    assertThatThrownBy(() -> read("area\n" + text, charset)).isInstanceOf(DataFileException.class)
+        .hasMessageContaining("t.csv").hasMessageContaining("save it as UTF-8");
   }
 
   @ParameterizedTest
