@@ -17,7 +17,9 @@ NEUROPIXELS_BIN_S = 0.01
 SESSIONS = {
     "cori-2016-12": (14, 17, 18), "forssmann-2017-11": (1, 2, 4, 5), "hench-2017-06": (15, 16, 17, 18),
     "lederberg-2017-12": (5, 6, 7, 8, 9, 10, 11)}
-A1 = "--dataset spk --source-bin 5ms --axes unit,time --trials kinds/a1-trials.csv --align sound_onset --window=-50ms:250ms --by sound"
+A1 = (
+    "--dataset spk --source-bin 5ms --axes unit,time --values counts --trials kinds/a1-trials.csv --align sound_onset "
+    "--window=-50ms:250ms --by sound")
 
 
 @dataclass(frozen=True)
@@ -75,10 +77,11 @@ RECORDINGS = {each.name: each for each in [
     Recording("ofc", "real/ofc.npz", "--align odor_out --window=-0.5s:1.5s --by choice"),
     Recording("m1", "real/m1.npz", "--source-bin 50ms --trials real/m1-trials.csv --align move --window=-0.5s:1s --by direction"),
     Recording("track", "real/track.npz", "--trials real/track-trials.csv --by direction --window 0s:5s"),
-    Recording("pfc", "real/pfc-event.npz", "--source-bin 50ms --values rates --by condition --align target --window=-0.5s:1.2s"),
-    Recording("it", "kinds/it.npz", "--by object --align image_onset --window=-0.5s:0.5s"),
-    Recording("locust", "kinds/locust.npz", "--by odour"),
-    Recording("locust-6s", "kinds/locust.npz", "--by odour --align odour_onset --window=-1s:5s"),
+    Recording(
+        "pfc", "real/pfc-event.npz", "--source-bin 50ms --values rates --drop-gaps --by condition --align target --window=-0.5s:1.2s"),
+    Recording("it", "kinds/it.npz", "--drop-gaps --by object --align image_onset --window=-0.5s:0.5s"),
+    Recording("locust", "kinds/locust.npz", "--drop-gaps --by odour"),
+    Recording("locust-6s", "kinds/locust.npz", "--drop-gaps --by odour --align odour_onset --window=-1s:5s"),
     Recording(
         "alm-delay", "light/alm-delay.mat",
         "--dataset record_correct --trials light/alm-delay-trials.csv --align go_time --window=-3s:1.5s --by lick"),

@@ -89,7 +89,8 @@ def main() -> None:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         recording = entrain.convert(
-            options.recording, Path(folder, "reach.h5"), dataset="D/data", source_bin="1ms", window=(0, 1), by="condition", folds=5)
+            options.recording, Path(folder, "reach.h5"), dataset="D/data", source_bin="1ms", values="counts", window=(0, 1),
+            by="condition", folds=5)
         network = entrain.fit(Path(folder, "network"), recording, inputs="pulses", fold=FOLD, seed=SEED)
         print(network.comparison)
         draw(network, options.picture)

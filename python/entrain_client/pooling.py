@@ -56,7 +56,7 @@ def _names_sessions(trials: Any) -> bool:
     return any(str(name).lower().startswith("session") for name in columns)
 
 
-def table_file(table: Any, folder: Path, binned: bool) -> str:
+def table_file(table: Any, folder: Path, given: Mapping[str, object]) -> str:
     """The file of a table of sessions. A table in memory is saved in ``folder``, with the sources and trials that it has in memory."""
     if is_path(table):
         return str(os.fspath(table))
@@ -71,7 +71,8 @@ def table_file(table: Any, folder: Path, binned: bool) -> str:
         units = _take_units(columns, row)
         for name in columns.keys() & _TIMES:
             columns[name][row] = arguments.time(columns[name][row])
-        source = session_file(columns["source"][row], folder, binned or bool("source_bin" in columns and columns["source_bin"][row]), units)
+        own = {name: cells[row] for name, cells in columns.items() if isinstance(cells[row], (str, list, tuple)) and cells[row]}
+        source = session_file(columns["source"][row], folder, {**given, **own}, units)
         columns["source"][row] = _kept(source, folder, f"source{row + 1}")
         trials = trials_file(columns["trials"][row], folder) if "trials" in columns else ""
         if trials:

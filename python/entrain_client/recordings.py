@@ -330,15 +330,16 @@ def inspect(
 
     ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple or
     an NWBFile; or binned activity as a long or wide DataFrame, a TsdFrame, an array (time, units) or (trials, time, units), or a list with
-    an array for each trial. ``source_bin``: the width of the bins of such an array. ``time_unit``: that of spike times and trials, ``"s"``
-    or ``"ms"``. ``dataset``: the array, table or columns to read, if there are several. Other options are those of ``entrain inspect``.
+    an array for each trial. ``source_bin``: the width of the bins of such an array. An array of integers has spike counts; one of floats
+    needs ``values``. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array, table or columns to read,
+    if there are several. Other options, such as ``values="rates"`` or ``axes="unit,time"``, are those of ``entrain inspect``.
 
     >>> entrain.inspect("session.nwb").trials.columns
     ['cue', 'id', 'side', 'start_time', 'stop_time']
     """
     with folder_for_arguments() as folder:
-        file = session_file(session, Path(folder), binned=source_bin is not None)
         given = {"source_bin": arguments.time(source_bin), "time_unit": time_unit, "dataset": dataset, **options}
+        file = session_file(session, Path(folder), given)
         (found,) = command.run("inspect", file, *command.options(given, joined=True))
     return found
 
@@ -405,7 +406,7 @@ def convert(
     options.update(simultaneous=simultaneous, blocks=blocks)
     with folder_for_arguments() as folder:
         given: Dict[str, object] = {
-            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), binned=source_bin is not None),
+            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), {"source_bin": source_bin, **options}),
             "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
             "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
             "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
@@ -413,7 +414,7 @@ def convert(
             "stimulations": None if stimulations is None else stimulations_file(stimulations, Path(folder)),
             "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
         }  # fmt: skip
-        files = [session_file(session, Path(folder), binned=source_bin is not None, units=cast(Any, units))] if sessions is None else []
+        files = [session_file(session, Path(folder), given, units=cast(Any, units))] if sessions is None else []
         (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
     return Recording(target, result.warnings)
 

@@ -11,7 +11,7 @@ import h5py
 import numpy as np
 
 from . import arguments
-from .command import EntrainError, warn
+from .command import EntrainError
 from .units import joined
 
 # A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity, or
@@ -23,16 +23,18 @@ Trials = Union[str, "os.PathLike[str]", Mapping[str, Any], Any]
 
 _PYNAPPLE_NAMES = {"start": "start_time", "end": "stop_time"}
 
-# Spike counts take few values; spike times in whole milliseconds take many.
-_MAX_DISTINCT_COUNTS = 256
+# The options that only binned activity has.
+_OF_BINS = ("source_bin", "values", "axes")
 
 
-def session_file(session: Session, folder: Path, binned: bool = False, units: Optional[Mapping[str, Any]] = None) -> Path:
+def session_file(
+        session: Session, folder: Path, given: Optional[Mapping[str, object]] = None, units: Optional[Mapping[str, Any]] = None) -> Path:
     """The file of a session, which is saved in ``folder`` if it is in memory.
 
-    ``binned``: whether the session is known to be binned activity. ``units``: columns that describe the units.
+    ``given``: the reading options of the caller, which are None if they are not given. ``units``: columns that describe the units.
     """
     file = folder / "session.h5"
+    given = given or {}
     keys = None  # lists and arrays do not name their units
     if _is_grouped_series(session):
         series = cast(Any, session)
@@ -48,12 +50,9 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
     elif hasattr(session, "time_support") and hasattr(session, "d"):
         _save_frame(session, file)
         keys = list(getattr(session, "columns", ())) or None
-    elif not hasattr(session, "items") and (binned or _is_binned(session) or _has_matrices(session)):
-        with h5py.File(file, "w") as target:
-            if _has_matrices(session):
-                _save_matrices(session, target)
-            else:
-                target["activity"] = np.asarray(session, dtype=float)
+        _state_meaning(file, "d", given, counts=bool(np.all(np.nan_to_num(session.d) % 1 == 0)))
+    elif not hasattr(session, "items") and (any(given.get(name) for name in _OF_BINS) or _has_matrices(session) or _is_binned(session)):
+        _save_array(session, file, given)
     else:
         trains = _spike_trains(session)
         keys = list(trains) if hasattr(session, "items") else None
@@ -65,8 +64,8 @@ def session_file(session: Session, folder: Path, binned: bool = False, units: Op
         if units is not None:
             raise EntrainError("units: applies to spike times and arrays in memory; files describe their units themselves")
         return file
-    given = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
-    _describe_units({**_metadata(session), **given}, file)
+    columns = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
+    _describe_units({**_metadata(session), **columns}, file)
     return file
 
 
@@ -111,31 +110,36 @@ def _has_matrices(session: Any) -> bool:
     return is_list and all(getattr(each, "ndim", 0) == 2 for each in session) and any(min(each.shape) > 1 for each in session)
 
 
-def _save_matrices(matrices: Any, target: h5py.File) -> None:
-    """Saves trials of equal length as one array. Others stay a list, as in a MATLAB file, so that their lengths show the axis of time."""
-    rows, columns = zip(*(matrix.shape for matrix in matrices))
-    if len(set(rows)) > 1 and len(set(columns)) > 1:
-        raise EntrainError("session: its matrices differ in both dimensions; all trials must have the same units")
-    if len(set(rows)) == len(set(columns)) == 1:
-        target["activity"] = np.array(list(matrices), dtype=float)
-        return
-    trials = [target.create_dataset(f"#refs#/{trial}", data=np.asarray(matrix, dtype=float)).ref for trial, matrix in enumerate(matrices)]
-    target.create_dataset("spikes", data=trials, dtype=h5py.ref_dtype)
+def _save_array(session: Any, file: Path, given: Mapping[str, object]) -> None:
+    """Saves binned activity. Matrices stay a list, as in a MATLAB file; of its axes, only that of the trials is documented."""
+    is_list = _has_matrices(session)
+    if not is_list and np.ndim(session) == 2 and not any(given.get(name) for name in (*_OF_BINS, "sampling_rate")):
+        raise EntrainError(
+            "session: source_bin: must be given if the array is binned activity; if its rows are unsorted spike times, pass list(array)")
+    with h5py.File(file, "w") as target:
+        if is_list:
+            trials = [target.create_dataset(f"#refs#/{i}", data=np.asarray(matrix, dtype=float)).ref for i, matrix in enumerate(session)]
+            target.create_dataset("activity", data=trials, dtype=h5py.ref_dtype)
+        else:
+            target["activity"] = np.asarray(session, dtype=float)
+    counts = all(np.asarray(part).dtype.kind in "biu" for part in session)
+    _state_meaning(file, "activity", given, counts, "trial,," if is_list else None)
+
+
+def _state_meaning(file: Path, name: str, given: Mapping[str, object], counts: bool, axes: Optional[str] = None) -> None:
+    """Attaches to an array the order of axes that this package documents, and whether it has counts, unless the caller says it."""
+    with h5py.File(file, "a") as target:
+        if not given.get("axes"):
+            target[name].attrs["axes"] = axes or ("time,unit" if target[name].ndim == 2 else "trial,time,unit")
+        if counts and not given.get("values"):
+            target[name].attrs["unit"] = "counts"
 
 
 def _is_binned(session: Any) -> bool:
-    """Whether it is an array, but not one with a row of spike times for each unit. Warns if this is a guess."""
+    """Whether it is an array, but not one with a row of ascending spike times for each unit."""
     if not isinstance(session, np.ndarray) or session.dtype == object or session.ndim < 2:
         return False
-    if session.ndim > 2 or session.dtype == bool:
-        return True
-    if not (np.diff(session.astype(float), axis=1) < 0).any():
-        return False
-    values = np.unique(session[np.isfinite(session)])
-    if len(values) <= _MAX_DISTINCT_COUNTS and (values == np.round(values)).all():
-        return True
-    warn(f"the array is read as unsorted spike times of {len(session)} units, a row for each; if it is binned activity, give source_bin")
-    return False
+    return session.ndim > 2 or session.dtype == bool or bool((np.diff(session.astype(float), axis=1) < 0).any())
 
 
 def trials_file(trials: Trials, folder: Path) -> str:

@@ -158,8 +158,19 @@ class RecordingsTest(unittest.TestCase):
     def test_reads_rows_of_unsorted_spike_times(self) -> None:
         times = np.random.default_rng(1).integers(0, 1000 * TRIALS, (10, 300)) / 1000
         expected = self.convert(np.sort(times)).rates_hz
-        with self.assertWarnsRegex(entrain.EntrainWarning, "unsorted spike times of 10 units.*source_bin"):
-            np.testing.assert_array_equal(self.convert(times).rates_hz, expected)
+        with self.assertRaisesRegex(entrain.EntrainError, r"source_bin.*unsorted spike times, pass list\(array\)"):
+            self.convert(times)
+        np.testing.assert_array_equal(self.convert(list(times)).rates_hz, expected)
+
+    def test_lists_the_readings_of_an_array_with_its_own_arguments(self) -> None:
+        counts = np.random.default_rng(1).poisson(0.2, (TRIALS, 25, 4))
+        with self.assertRaises(entrain.EntrainError) as refusal:
+            self.convert(50.0 * counts, source_bin=0.02)
+        self.assertRegex(str(refusal.exception), rf"for 4 units, {TRIALS} trials, 0.5 s, [\d.]+ Hz:\n +convert\(\.\.\., values='rates'\)")
+        self.assertIn("convert(..., values='deconvolved', mean_rate=HZ)", str(refusal.exception))
+        self.assertNotIn("--", str(refusal.exception))
+        for array, options in (50.0 * counts, {"values": "rates"}), (counts.transpose(2, 1, 0), {"axes": "unit,time,trial"}):
+            np.testing.assert_allclose(self.convert(array, source_bin=0.02, **options).rates_hz[0], 50 * counts.mean(axis=0), rtol=1e-5)
 
     def test_asks_for_the_bins_of_an_array_of_counts(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "^session.*source_bin: must be given"):

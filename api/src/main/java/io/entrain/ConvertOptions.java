@@ -42,6 +42,7 @@ public final class ConvertOptions {
   private @Nullable Double clockOffset;
   private boolean keepSilence;
   private boolean dropSilence;
+  private boolean dropGaps;
   private List<String> unitId = List.of();
   private List<String> trialId = List.of();
   private List<String> sessionId = List.of();
@@ -171,7 +172,7 @@ public final class ConvertOptions {
     return this;
   }
 
-  /** All silence is real. Without this, a long one that must be a gap counts as time in which units were not observed. */
+  /** All silence is real. Silence that looks like a gap is refused without this, {@link #dropSilence} or {@link #dropGaps}. */
   public ConvertOptions keepSilence() {
     keepSilence = true;
     return this;
@@ -180,6 +181,12 @@ public final class ConvertOptions {
   /** Long silences count as gaps even if they recur or go with a condition. */
   public ConvertOptions dropSilence() {
     dropSilence = true;
+    return this;
+  }
+
+  /** Silence that looks like a gap counts as one. Silence that is short, recurs or goes with a condition is real. */
+  public ConvertOptions dropGaps() {
+    dropGaps = true;
     return this;
   }
 
@@ -252,7 +259,7 @@ public final class ConvertOptions {
   ReadingHints hints() {
     return new ReadingHints(
         timeUnit, samplingRate, sourceBin, values, meanRate, dataset, axes, firstNumber, eventTimeUnit, clockOffset, keepSilence,
-        dropSilence, unitId, trialId, sessionId);
+        dropSilence, dropGaps, unitId, trialId, sessionId);
   }
 
   ConvertJob.Request request(List<Path> sources, @Nullable Path table, Path target) {

@@ -10,7 +10,8 @@ public final class OptionNames {
   public static final Set<String> ALL = Set.of(
       "align", "axes", "bin", "by", "clock_offset", "contiguous", "dataset", "event_time_unit", "events", "excitatory", "feedforward_rates",
       "first_number", "fold", "fold_column", "folds", "from", "gpu",
-      "drop_silence", "embed", "hold_out_neurons", "inputs", "itasks", "keep_external_input", "keep_silence", "keep_trials", "keep_units",
+      "drop_silence", "drop_gaps", "embed", "hold_out_neurons", "inputs", "itasks", "keep_external_input", "keep_silence", "keep_trials",
+      "keep_units",
       "lower_targets",
       "mean_rate", "neuron_map",
       "no_couplings", "couplings", "hidden", "wiring", "connect",

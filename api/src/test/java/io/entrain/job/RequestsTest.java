@@ -41,7 +41,7 @@ class RequestsTest {
   private static final GivenSettings SETTINGS = new GivenSettings("set", List.of("K = 100"));
   private static final ReadingHints HINTS =
       new ReadingHints(
-          "ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true, false, List.of("probe", "unit"),
+          "ms", 30_000.0, 0.01, "counts", null, "spikes", "unit,time", 1, "s", -0.5, true, false, false, List.of("probe", "unit"),
           List.of("trial"), List.of("day"));
 
   static Stream<Record> requests() {

@@ -6,8 +6,10 @@ import io.entrain.client.ControlException;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.Readings;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
 import io.entrain.files.StorageException;
 import io.entrain.job.FailedFitException;
 import io.entrain.learning.DivergenceException;
@@ -18,7 +20,10 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.InvalidPathException;
+import java.util.Iterator;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -50,6 +55,10 @@ final class ErrorReport {
     }
     int badInput = isCausedBy(StorageException.class, e) ? ExitCode.FAILED : ExitCode.BAD_INPUT;
     Throwable reason = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+    Optional<Readings> readings = Readings.in(reason);
+    if (readings.isPresent()) {
+      return ask(readings.get(), line);
+    }
     return switch (reason) {
       case ConfigException _, com.typesafe.config.ConfigException _, DataFileException _, FigureException _, PathRefusedException _ ->
           report(err, withAdvice(line, reason), badInput);
@@ -60,6 +69,27 @@ final class ErrorReport {
           report(err, String.valueOf(reason.getMessage()), ExitCode.FAILED);
       default -> report(err, "unexpected error: " + reason + "; run the command with --debug for details", ExitCode.FAILED);
     };
+  }
+
+  /** Prints the command of the user once for each way to read the recording. */
+  private static int ask(Readings readings, CommandLine line) {
+    PrintWriter err = line.getErr();
+    readings.questions().forEach(question -> report(err, question, ExitCode.BAD_INPUT));
+    for (Readings.Reading reading : readings.possible()) {
+      StringJoiner command = new StringJoiner(" ", "    ", " " + reading.words()).add(Screen.program());
+      for (Iterator<String> words = line.getParseResult().expandedArgs().iterator(); words.hasNext();) {
+        String word = words.next();
+        if (reading.options().containsKey(word)) {
+          words.next();
+        } else if (!reading.options().containsKey(word.replaceFirst("=.*", ""))) {
+          command.add(SafeText.shellWord(word));
+        }
+      }
+      err.println("  for " + reading.outcome() + ":");
+      err.println(command);
+    }
+    readings.refusals().forEach(refusal -> report(err, refusal, ExitCode.BAD_INPUT));
+    return ExitCode.BAD_INPUT;
   }
 
   private static String withAdvice(CommandLine line, Throwable reason) {

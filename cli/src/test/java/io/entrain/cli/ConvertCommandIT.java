@@ -220,6 +220,20 @@ class ConvertCommandIT {
   }
 
   @Test
+  void shouldPrintACompleteCommandForEachReading() throws IOException {
+    Path source = Files.copy(RECORDINGS.resolve("counts.npy"), temporary.resolve("x.npy"));
+
+    CommandRun refused = CommandRun.of("convert", source, temporary.resolve("r.h5"), "--source-bin", "50ms");
+
+    assertThat(refused.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(refused.err()).containsOnlyOnce("name them in order with --axes").containsOnlyOnce("say which with --values");
+    Matcher reading = Pattern.compile("for 8 units, 24 trials, 0.8 s, .* Hz:\\R +\\S+ (convert .* --values counts)").matcher(refused.err());
+    assertThat(reading.find()).as(refused.err()).isTrue();
+    assertThat(reading.group(1)).endsWith(" --source-bin 50ms --axes trial,time,unit --values counts");
+    assertThat(CommandRun.succeed((Object[]) reading.group(1).split(" "))).contains("units: 8 of 8 are used", "trials: 24 of 24 are used");
+  }
+
+  @Test
   void shouldInspectATableOfTrials() throws IOException {
     Path events = Files.writeString(temporary.resolve("events.csv"), "onset;duration;side\n0,5;2;left\n4,5;2;right\n");
     assertThat(CommandRun.of("inspect", events).out())

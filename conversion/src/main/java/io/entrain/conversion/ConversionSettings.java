@@ -1,7 +1,7 @@
 package io.entrain.conversion;
 
-import io.entrain.config.ConfigException;
 import io.entrain.metrics.SmoothingKernel;
+import io.entrain.session.reading.Silence;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +16,7 @@ import java.util.Optional;
  * @param conditions columns of the trials; trials with the same values are averaged to one task. Empty: all trials are one task
  * @param folds how the trials are divided for cross-validation
  * @param stimulations trials in which some neurons were stimulated; they become tasks of their own
- * @param keepSilence whether long silences are real; otherwise those that must be gaps count as time in which units were not observed
- * @param dropSilence whether long silences count as such time even if they could be real
+ * @param silence whether long silences are real, or time in which units were not observed
  */
 public record ConversionSettings(
     String alignment,
@@ -29,12 +28,8 @@ public record ConversionSettings(
     List<String> conditions,
     FoldRule folds,
     List<StimulatedTrials> stimulations,
-    boolean keepSilence,
-    boolean dropSilence) {
+    Silence silence) {
   public ConversionSettings {
-    if (keepSilence && dropSilence) {
-      throw new ConfigException("--keep-silence, --drop-silence: only one of them can be given");
-    }
     conditions = List.copyOf(conditions);
     stimulations = List.copyOf(stimulations);
   }
@@ -49,13 +44,13 @@ public record ConversionSettings(
       Optional<String> trials,
       List<String> conditions,
       int folds) {
-    this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), false, false);
+    this(alignment, window, binWidthS, smoothing, units, trials, conditions, FoldRule.interleaved(folds), List.of(), Silence.UNSTATED);
   }
 
   /** The same settings with another window, and with other stimulations. */
   ConversionSettings with(Optional<Window> otherWindow, List<StimulatedTrials> others) {
     return new ConversionSettings(
-        alignment, otherWindow, binWidthS, smoothing, units, trials, conditions, folds, others, keepSilence, dropSilence);
+        alignment, otherWindow, binWidthS, smoothing, units, trials, conditions, folds, others, silence);
   }
 
   /** A time window, s from the event. */

@@ -19,6 +19,7 @@ import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.TrialSupport;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -71,8 +72,8 @@ final class Converter {
     this.plan = observation.emptyTrials().isEmpty() ? all : TrialPlan.of(recording, settings, observation.emptyTrials());
     this.timing = new Timing(plan.window().fromS(), settings.binWidthS(), plan.rows());
     this.reach = settings.smoothing().reach(settings.binWidthS());
-    this.before = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, false);
-    this.after = settings.keepSilence() ? reach : observation.binsWithData(plan, reach, true);
+    this.before = settings.silence() == Silence.KEEP ? reach : observation.binsWithData(plan, reach, false);
+    this.after = settings.silence() == Silence.KEEP ? reach : observation.binsWithData(plan, reach, true);
     this.trialsOfFold = IntStream.range(0, plan.folds()).mapToObj(plan::trialsOfFold).toArray(int[][]::new);
     this.ownTimes = plan.windows().untilOtherFolds(plan.choice().kept(), plan.fold());
     RepeatedTrials.requireOtherActivity(recording, plan, settings.binWidthS());
@@ -158,7 +159,7 @@ final class Converter {
     notes.addAll(Note.findings(foldNotes()));
     notes.addAll(observation.notes());
     windows.flatMap(this::silence).map(Note::finding).ifPresent(notes::add);
-    if (recording instanceof SpikeRecording spikes && !settings.keepSilence()) {
+    if (recording instanceof SpikeRecording spikes && settings.silence() != Silence.KEEP) {
       shortTrials(spikes, kept, used).map(Note::finding).ifPresent(notes::add);
     }
     long partly = Arrays.stream(kept).filter(unit -> rates[unit].observed < 1).count();

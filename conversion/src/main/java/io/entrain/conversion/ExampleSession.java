@@ -7,6 +7,7 @@ import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -91,7 +92,7 @@ public final class ExampleSession {
     ConversionSettings settings =
         new ConversionSettings(
             "tone", Optional.of(new Window(-TONE_S, 2)), 0.02, new SmoothingKernel(SmoothingKernel.Shape.GAUSS, 0.05), Optional.empty(),
-            Optional.empty(), List.of("side"), FoldRule.interleaved(FOLDS), List.of(LIGHT), false, false);
+            Optional.empty(), List.of("side"), FoldRule.interleaved(FOLDS), List.of(LIGHT), Silence.UNSTATED);
     new RecordingSource(Path.of("example"), "synthetic", recording, List.of(), List.of()).convert(program, settings, (_, _, _) -> {})
         .result().write(file);
   }

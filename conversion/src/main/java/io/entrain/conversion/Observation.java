@@ -5,6 +5,7 @@ import io.entrain.files.SafeText;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
+import io.entrain.session.reading.Silence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * The activity in the windows of the trials, without the time in which units were not observed although the file does not say so: gaps in
- * all units, and units that drift in or out or were recorded in other sessions. Silence that may be real stays in the data, with a note.
+ * all units, and units that drift in or out or were recorded in other sessions. The user must confirm such gaps. Silence that may well be real stays.
  */
 final class Observation {
   private static final int MAX_NAMED = 10;
@@ -36,7 +37,7 @@ final class Observation {
   private final Recording recording;
   private final TrialPlan plan;
   private final double binWidthS;
-  private final boolean dropSilence;
+  private final Silence silence;
   private final ConditionColumns conditions;
   /** From when and until when a unit was observed in each trial, s, {@code [2 * trial + end]}; only for units that have gaps. */
   private final Map<Integer, double[]> bounds = new HashMap<>();
@@ -54,9 +55,9 @@ final class Observation {
     this.recording = recording;
     this.plan = plan;
     binWidthS = settings.binWidthS();
-    dropSilence = settings.dropSilence();
+    silence = settings.silence();
     conditions = new ConditionColumns(recording.trials().table(), plan.choice().kept());
-    if (!settings.keepSilence()) {
+    if (silence != Silence.KEEP) {
       findGaps();
     }
   }
@@ -74,6 +75,9 @@ final class Observation {
           trial -> Arrays.stream(counts).mapToDouble(own -> own[trial]).filter(count -> count >= 0).reduce(Double::sum).orElse(Double.NaN));
       emptyTrials.or(excludeSilence(all, trials, pooled));
     }
+    if (!emptyTrials.isEmpty()) {
+      silence.requireStated("no unit fires in " + emptyTrials.cardinality() + " trials, as in a gap of the recording");
+    }
     int[] active = Arrays.stream(trials).filter(trial -> !emptyTrials.get(trial)).toArray();
     List<BitSet> gaps = Arrays.stream(all).mapToObj(unit -> excludeSilence(new int[] {unit}, active, counts[unit])).toList();
     List<BitSet> sessions = shared(gaps);
@@ -84,26 +88,25 @@ final class Observation {
       }
     }
     if (!doubtfulTrials.isEmpty()) {
-      notes.add(doubt());
+      notes.add(keptSilence());
     }
     if (!lost.isEmpty()) {
-      notes.add(
-          Note.finding(
-              ("lost-units: %d units have no spike in so many consecutive trials that they cannot have been observed there, "
-                  + "as after drift or "
-                  + "in pooled sessions: %s. If the silence is real: --keep-silence")
-                  .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable))));
+      String finding =
+          "lost-units: %d units have no spike in many consecutive trials, as after drift or in pooled sessions: %s"
+              .formatted(lost.size(), SafeText.list(lost, MAX_NAMED, SafeText::printable));
+      silence.requireStated(finding);
+      notes.add(Note.finding(finding + ". They count as not observed there"));
     }
   }
 
-  private Note doubt() {
+  private Note keptSilence() {
     String who = doubtfulUnits.isEmpty()
         ? "no unit fires"
         : "the units " + SafeText.list(
             doubtfulUnits.stream().boxed().toList(), MAX_NAMED,
             unit -> SafeText.printable(recording.units().textOr("id", unit, Integer.toString(unit + 1)))) + " do not fire";
-    return Note.doubt(
-        who + " in some or all of " + doubtfulTrials.cardinality()
+    return Note.finding(
+        "silence: " + who + " in some or all of " + doubtfulTrials.cardinality()
             + " trials. This silence is kept as data, because it "
             + (doubtfulConditions.isEmpty()
                 ? "is short or recurs"
@@ -174,12 +177,12 @@ final class Observation {
     return silent;
   }
 
-  /** Whether a silence is a gap beyond doubt, or by the user's word. Otherwise it is noted. */
+  /** Whether a silence looks like a gap, or is one by the user's word. Otherwise it is noted. */
   private boolean isGap(Run run, int[] trials, int[] units) {
     BitSet own = new BitSet();
     Arrays.stream(trials, run.from(), run.to()).forEach(own::set);
     Optional<String> condition = conditions.goingWith(own);
-    if (dropSilence || run.certain() && condition.isEmpty()) {
+    if (silence == Silence.DROP || run.certain() && condition.isEmpty()) {
       return true;
     }
     condition.filter(_ -> run.length() > 1).ifPresent(doubtfulConditions::add);

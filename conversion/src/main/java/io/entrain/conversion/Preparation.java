@@ -10,6 +10,7 @@ import io.entrain.session.SpikeGrid;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.TrialSupport;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -74,20 +75,22 @@ final class Preparation {
   }
 
   private SpikeRecording withinTrials(SpikeRecording spikes) {
-    Optional<ObservedTimes> support = settings.keepSilence() ? Optional.empty() : TrialSupport.of(spikes);
-    if (support.isEmpty() || !reachesBeyond(spikes.observedOnly(support.get()), spikes)) {
+    Optional<SpikeRecording> narrow =
+        (settings.silence() == Silence.KEEP ? Optional.<ObservedTimes>empty() : TrialSupport.of(spikes)).map(spikes::observedOnly);
+    if (narrow.isEmpty() || !reachesBeyond(narrow.get(), spikes, settings.smoothing().reach(settings.binWidthS()) * settings.binWidthS())) {
       return spikes;
+    } else if (reachesBeyond(narrow.get(), spikes, -SAME_S)) {
+      settings.silence().requireStated("only-in-trials: the window reaches beyond the trials, and no unit fires between them");
     }
     notes.accept(
         Note.finding(
             "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
                 + "that cover it. If the silence is real: --keep-silence"));
-    return spikes.observedOnly(support.get());
+    return narrow.get();
   }
 
-  /** Whether a window, or the smoothing around it, has time that only the second recording calls observed. */
-  private boolean reachesBeyond(SpikeRecording narrow, SpikeRecording wide) {
-    double reachS = settings.smoothing().reach(settings.binWidthS()) * settings.binWidthS();
+  /** Whether a window with a margin, s, has time that only the second recording calls observed. */
+  private boolean reachesBeyond(SpikeRecording narrow, SpikeRecording wide, double reachS) {
     double[] zeroS = wide.trials().event(event);
     double[] stopS = wide.trials().event(Trials.STOP);
     return IntStream.range(0, zeroS.length).filter(trial -> Double.isFinite(zeroS[trial])).anyMatch(trial -> {

@@ -2,92 +2,86 @@ package io.entrain.conversion;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
-import io.entrain.session.BinnedRecording;
-import io.entrain.session.Note;
-import io.entrain.session.Recording;
-import io.entrain.session.SpikeRecording;
-import io.entrain.session.Trials;
-import io.entrain.session.reading.Doubt;
-import io.entrain.session.reading.MissingOption;
+import io.entrain.files.SafeText;
+import io.entrain.recording.ConvertedRecording;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Settles a {@link Doubt} about how to read a recording. It tries each reading, and lists what it would give. If the usual reading cannot
- * stand and only one other is plausible, that one is taken. Otherwise the user chooses.
+ * The cause of a refusal that lists all ways to read a recording. Each answer to a {@link Question} is tried, and so is each answer to the
+ * questions that follow, so that the user is asked only once. No reading is ever taken unasked.
  */
-public final class Readings {
-  private static final int MAX_READINGS = 8;
-  private static final double MIN_DURATION_S = 0.05;
-  private static final double MAX_RATE_HZ = 500;
-  /** The rate in trials without an end is that in this time after their beginning, s. */
-  private static final double ASSUMED_TRIAL_S = 1;
-  /** Above 1000, because trials whose times are in milliseconds have a message of their own. */
-  private static final double MAX_SPAN_RATIO = 2000;
+public final class Readings extends RuntimeException {
+  private static final long serialVersionUID = 1L;
 
-  private Readings() {}
+  /** Further readings are listed without being tried, because each one reads all files again. */
+  private static final int MAX_ATTEMPTS = 200;
+  private static final Duration MAX_SEARCH = Duration.ofMinutes(2);
 
-  /** What a reading gives. {@code durationS}: of all activity, or of a trial if each has its own clock. */
-  record Summary(int units, int trials, double durationS, double rateHz, boolean spansTrials) {
-    static Summary of(Recording recording) {
-      int units = recording.units().rows();
-      int trials = recording.trials().count();
-      return switch (recording) {
-        case BinnedRecording binned -> {
-          float[] counts = binned.counts();
-          double mean = IntStream.range(0, counts.length).mapToDouble(i -> counts[i]).filter(count -> count >= 0).average().orElse(0);
-          yield new Summary(units, trials, binned.bins() * binned.binWidthS(), mean / binned.binWidthS(), spansTrials(recording));
+  private static final int MAX_REFUSED = 3;
+
+  private final transient List<String> questions = new ArrayList<>();
+  private final transient Set<String> askedFlags = new HashSet<>();
+  private final transient List<Reading> possible = new ArrayList<>();
+  private final transient Set<Summary> results = new HashSet<>();
+
+  /** The options of the readings that fail, by the reason. */
+  private final transient Map<String, List<String>> refused = new LinkedHashMap<>();
+
+  private final long startNs = System.nanoTime();
+  private int attempts;
+
+  /** The options that choose a reading, as in {@link Answer}, and what it gives. */
+  public record Reading(Map<String, String> options, String outcome) {
+    /** The options as they are typed. */
+    public String words() {
+      return options.entrySet().stream().map(option -> {
+        String value = option.getValue();
+        return value.isEmpty() ? option.getKey() : option.getKey() + (value.startsWith("-") ? "=" : " ") + SafeText.shellWord(value);
+      }).collect(Collectors.joining(" "));
+    }
+  }
+
+  /**
+   * What a reading gives.
+   *
+   * @param identity the same for two readings only if they give the same result
+   */
+  public record Summary(int units, int trials, double durationS, double rateHz, Object identity) {
+    public static Summary of(Conversion conversion) {
+      ConvertedRecording result = conversion.result();
+      int trials = Arrays.stream(conversion.trialsOfTask()).sum();
+      double meanHz = 0;
+      for (int task = 0; task < result.rates().size(); task++) {
+        float[] ratesHz = result.rates().get(task);
+        for (float hz : ratesHz) {
+          meanHz += (double) hz / ratesHz.length * conversion.trialsOfTask()[task] / trials;
         }
-        case SpikeRecording spikes -> {
-          double[] starts = spikes.trials().event(Trials.START);
-          double[] stops = spikes.trials().event(Trials.STOP);
-          Arrays.setAll(stops, trial -> Double.isNaN(stops[trial]) ? starts[trial] + ASSUMED_TRIAL_S : stops[trial]);
-          double totalS = spikes.hasOneClock()
-              ? spikes.lastS() - spikes.firstS()
-              : IntStream.range(0, trials).mapToDouble(trial -> stops[trial] - starts[trial]).sum();
-          double count = spikes.hasOneClock()
-              ? spikes.times().length
-              : IntStream.range(0, trials).mapToDouble(trial -> spikesIn(spikes, trial, starts[trial], stops[trial])).sum();
-          yield new Summary(units, trials, spikes.hasOneClock() ? totalS : totalS / trials, count / totalS / units, spansTrials(recording));
-        }
-      };
+      }
+      return new Summary(
+          result.neurons().rows(), conversion.trialChoice().kept().length, result.timing().rows() * result.timing().binWidthS(), meanHz,
+          List.of(
+              result.rates().stream().map(Arrays::hashCode).toList(), conversion.units().rows(),
+              conversion.sessions().size()));
     }
 
-    /** With wrong axes or a wrong unit of time, the activity is far shorter than the time over which the trials begin. */
-    private static boolean spansTrials(Recording recording) {
-      DoubleSummaryStatistics starts = Arrays.stream(recording.trials().event(Trials.START)).filter(Double::isFinite).summaryStatistics();
-      return !recording.hasOneClock() || !(starts.getMax() - starts.getMin() > MAX_SPAN_RATIO * (recording.lastS() - recording.firstS()));
-    }
-
-    /** With a wrong unit of time, most spikes of a trial lie beyond its end. */
-    private static double spikesIn(SpikeRecording spikes, int trial, double fromS, double toS) {
-      return IntStream.range(0, spikes.units().rows()).mapToDouble(unit -> {
-        double[] bin = new double[1];
-        spikes.count(trial, unit, fromS, toS - fromS, bin);
-        return bin[0];
-      }).filter(Double::isFinite).sum();
-    }
-
-    boolean isPlausible() {
-      return spansTrials && durationS >= MIN_DURATION_S && rateHz > 0 && rateHz <= MAX_RATE_HZ;
-    }
-
-    String text() {
-      return String.format(
-          Locale.ROOT, "%d units, %s, %s s, %s Hz", units, trials < 2 ? "1 trial" : trials + " trials", rounded(durationS),
-          rounded(rateHz));
+    private String text() {
+      return Question.sizes(units, trials) + ", " + rounded(durationS) + " s, " + rounded(rateHz) + " Hz";
     }
 
     private static String rounded(double value) {
@@ -95,70 +89,72 @@ public final class Readings {
     }
   }
 
-  /** The decision: the reading that is taken in place of the usual one, if any, and a note for the user. */
-  record Decision(Optional<Doubt.Reading> taken, Note note) {}
+  private Readings() {}
 
   /**
-   * Decides among the readings.
+   * Returns a refusal with the readings that settle it; or the refusal itself if it asks no question.
    *
-   * @param usual what the options of the user give; empty if they give nothing
-   * @param read reads the files in one way
-   * @return empty if no other reading is plausible, so that there is nothing to say
-   * @throws ConfigException if the user must choose
+   * @param attempt reads the recording with further options
    */
-  static Optional<Decision> decide(Doubt doubt, Optional<Recording> usual, Function<Doubt.Reading, Recording> read) {
-    Attempts attempts = attempt(doubt, read);
-    Map<Doubt.Reading, Summary> plausible = attempts.plausible();
-    if (plausible.isEmpty() && (usual.isPresent() || attempts.incomplete().isEmpty())) {
-      return Optional.empty();
+  public static RuntimeException listedIn(RuntimeException refusal, Function<Map<String, String>, Summary> attempt) {
+    if (Question.in(refusal).isEmpty()) {
+      return refusal;
     }
-    Optional<Summary> standing = usual.map(Summary::of).filter(summary -> summary.isPlausible() && !doubt.needsChoice());
-    if (standing.isPresent()) {
-      return Optional.of(
-          new Decision(Optional.empty(), Note.doubt(doubt.reason() + ". It is read as " + standing.get().text() + "; " + list(plausible))));
-    }
-    if (plausible.size() > 1 || !attempts.incomplete().isEmpty() || doubt.readings().size() > MAX_READINGS) {
-      String choices = Stream.concat(attempts.incomplete().stream(), described(plausible)).collect(Collectors.joining("; "));
-      throw new ConfigException(doubt.reason() + "; choose how to read it: " + choices + others(doubt));
-    }
-    Doubt.Reading only = plausible.keySet().iterator().next();
-    return Optional
-        .of(new Decision(Optional.of(only), Note.finding(doubt.reason() + "; it is read in the only plausible way: " + list(plausible))));
+    Readings readings = new Readings();
+    readings.initCause(refusal);
+    readings.answer(refusal, new Answer(Map.of(), Optional.empty()), attempt);
+    Stream<String> lines = readings.possible.stream().map(reading -> "  " + reading.words() + " gives " + reading.outcome());
+    return new ConfigException(
+        Stream.of(readings.questions(), lines, readings.refusals()).flatMap(part -> part).collect(Collectors.joining("\n")), readings);
   }
 
-  /** Lists the plausible readings, and takes none of them. */
-  static String describe(Doubt doubt, Function<Doubt.Reading, Recording> read) {
-    Map<Doubt.Reading, Summary> plausible = attempt(doubt, read).plausible();
-    return doubt.reason() + (plausible.isEmpty() ? "" : ". " + list(plausible));
-  }
-
-  private static String others(Doubt doubt) {
-    return doubt.readings().stream().skip(MAX_READINGS).limit(MAX_READINGS).map(reading -> "; " + reading.option())
-        .collect(Collectors.joining());
-  }
-
-  /** {@code incomplete}: the options of readings that need a further one, so that it is not known whether they are plausible. */
-  private record Attempts(Map<Doubt.Reading, Summary> plausible, List<String> incomplete) {}
-
-  private static Attempts attempt(Doubt doubt, Function<Doubt.Reading, Recording> read) {
-    Map<Doubt.Reading, Summary> summaries = new LinkedHashMap<>();
-    List<String> incomplete = new ArrayList<>();
-    for (Doubt.Reading reading : doubt.readings().stream().limit(MAX_READINGS).toList()) {
+  /** Tries the answers to the question of a refusal. {@code earlier}: the options that have led to it. */
+  private void answer(RuntimeException refusal, Answer earlier, Function<Map<String, String>, Summary> attempt) {
+    List<Answer> answers = Question.in(refusal).map(Question::answers).orElse(List.of()).stream()
+        .filter(answer -> Collections.disjoint(answer.options().keySet(), earlier.options().keySet())).toList();
+    if (answers.isEmpty()) {
+      refused.computeIfAbsent(String.valueOf(refusal.getMessage()), _ -> new ArrayList<>()).add(new Reading(earlier.options(), "").words());
+      return;
+    }
+    int position = questions.size();
+    int found = possible.size();
+    for (Answer own : answers) {
+      Answer answer = earlier.and(own);
+      if (answer.outcome().isPresent() || ++attempts > MAX_ATTEMPTS || System.nanoTime() - startNs > MAX_SEARCH.toNanos()) {
+        possible.add(new Reading(answer.options(), answer.outcome().orElse("a reading that was not tried")));
+        continue;
+      }
       try {
-        summaries.put(reading, Summary.of(read.apply(reading)));
+        Summary summary = attempt.apply(answer.options());
+        if (results.add(summary)) {
+          possible.add(new Reading(answer.options(), summary.text()));
+        }
       } catch (ConfigException | DataFileException e) {
-        MissingOption.of(e).ifPresent(option -> incomplete.add(reading.option() + " needs " + option));
+        answer(e, answer, attempt);
       }
     }
-    summaries.values().removeIf(summary -> !summary.isPlausible());
-    return new Attempts(summaries, incomplete);
+    if (earlier.options().isEmpty() || possible.size() > found && askedFlags.addAll(answers.getFirst().options().keySet())) {
+      questions.add(position, String.valueOf(refusal.getMessage()));
+    }
   }
 
-  private static Stream<String> described(Map<Doubt.Reading, Summary> readings) {
-    return readings.entrySet().stream().map(each -> each.getKey().option() + " gives " + each.getValue().text());
+  /** Returns the readings that a refusal lists, if it does. */
+  public static Optional<Readings> in(Throwable refusal) {
+    return refusal.getCause() instanceof Readings readings ? Optional.of(readings) : Optional.empty();
   }
 
-  private static String list(Map<Doubt.Reading, Summary> readings) {
-    return described(readings).collect(Collectors.joining("; "));
+  /** What the recording leaves open, one line each. */
+  public Stream<String> questions() {
+    return questions.stream();
+  }
+
+  public List<Reading> possible() {
+    return List.copyOf(possible);
+  }
+
+  /** Why other readings fail, one line each. The right one may be among them, if another option is wrong. */
+  public Stream<String> refusals() {
+    return refused.entrySet().stream().limit(MAX_REFUSED)
+        .map(each -> "not possible with " + SafeText.list(each.getValue(), MAX_REFUSED, words -> words) + ": " + each.getKey());
   }
 }

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.config.ConfigException;
 import io.entrain.config.UnknownColumnException;
 import io.entrain.experiment.ProgressListener;
-import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.Sha256;
@@ -19,25 +18,21 @@ import io.entrain.session.Misreading;
 import io.entrain.session.Note;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
-import io.entrain.session.SpikeRecording;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.TrialFile;
-import io.entrain.session.reading.Doubt;
 import io.entrain.session.reading.Identifiers;
-import io.entrain.session.reading.MissingOption;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import io.entrain.session.reading.TrialReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A recording that was read and checked.
@@ -78,15 +73,13 @@ public record RecordingSource(
   /** The same in a given format. */
   public static RecordingSource read(
       RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
-    return naming(path, () -> readFiles(format, path, trials, options, unitGiven, progress, finding -> {
-      throw new ConfigException(finding);
-    }));
+    return naming(path, () -> readFiles(format, path, trials, options, unitGiven, progress, true));
   }
 
   /** As {@link #read}, for a first look: a result that cannot be true gives a note, not an error. */
   public static RecordingSource inspect(Path path, ReadingOptions options, boolean unitGiven, ProgressListener progress) {
     RecordingFormat format = RecordingFormat.of(path);
-    return naming(path, () -> readFiles(format, path, TrialReader.NONE, options, unitGiven, progress, UnaryOperator.identity()));
+    return naming(path, () -> readFiles(format, path, TrialReader.NONE, options, unitGiven, progress, false));
   }
 
   /** Takes a step. If it fails because settings do not fit the recording, the message names the recording. */
@@ -98,61 +91,27 @@ public record RecordingSource(
     }
   }
 
-  /** {@code onMisreading}: turns a sign that the files were misread into a note, or throws. */
+  /** {@code strict}: whether a sign that the files were misread is refused, and not only noted. */
   private static RecordingSource readFiles(
       RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, boolean unitGiven, ProgressListener progress,
-      UnaryOperator<String> onMisreading) {
+      boolean strict) {
     progress.advanced("reading", 0, 1);
-    Function<Doubt.Reading, Recording> other = reading -> open(format, path, trials, reading.change().apply(options), new ReadingLog());
     ReadingLog log = new ReadingLog();
-    Optional<Recording> usual = Optional.empty();
-    Optional<Readings.Decision> decision;
-    try {
-      usual = Optional.of(open(format, path, trials, options, log));
-      decision = Optional.empty();
-    } catch (DataFileException | ConfigException e) {
-      decision = Optional.of(
-          log.doubt().filter(doubt -> e instanceof DataFileException || doubt.needsChoice() && MissingOption.of(e).isEmpty())
-              .flatMap(doubt -> Readings.decide(doubt, Optional.empty(), other)).orElseThrow(() -> e));
-    }
-    if (usual.isPresent() && log.doubt().isPresent()) {
-      Doubt doubt = log.doubt().get();
-      decision = Readings.decide(doubt, usual, other);
-      if (decision.isEmpty() && doubt.needsChoice() && log.hasLabelledSpikes()) {
-        List<String> choices = doubt.readings().stream().map(Doubt.Reading::option).toList();
-        log.note(onMisreading.apply(doubt.reason() + "; choose how to read it: " + String.join("; ", choices)));
-      }
-    }
-    if (decision.flatMap(Readings.Decision::taken).isPresent()) {
-      RecordingSource taken =
-          readFiles(format, path, trials, decision.get().taken().get().change().apply(options), unitGiven, progress, onMisreading);
-      List<Note> notes = Stream.concat(Stream.of(decision.get().note()), taken.notes.stream()).toList();
-      return new RecordingSource(path, taken.format, taken.recording, taken.files, notes, taken.parts);
-    }
-    Recording recording = usual.orElseThrow();
+    Recording joined = trials.join((given, target) -> format.open(path, given, target), options, log);
+    double offsetS = options.trials().clockOffsetS();
+    Recording recording = offsetS == 0 ? joined : joined.shifted(offsetS);
     boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
     List<Note> notes = new ArrayList<>();
-    decision.map(Readings.Decision::note).ifPresent(notes::add);
-    Misreading.of(recording, unitKnown, log.assumed()).map(finding -> withReadings(finding, recording, other)).map(onMisreading)
-        .map(Note::finding)
-        .ifPresent(notes::add);
+    Misreading.of(recording, unitKnown, log.assumed()).ifPresent(finding -> {
+      if (strict) {
+        throw Question.refusal(finding.toString(), Misreading.answers(finding, recording));
+      }
+      notes.add(Note.finding(finding.toString()));
+    });
     notes.addAll(log.notes());
     PlausibilityChecks.of(recording).forEach(finding -> notes.add(Note.finding(finding.toString())));
     progress.advanced("reading", 1, 1);
     return new RecordingSource(path, format.nameOf(path), recording, log.files(), notes, log.parts());
-  }
-
-  private static Recording open(RecordingFormat format, Path path, TrialReader trials, ReadingOptions options, ReadingLog log) {
-    Recording joined = trials.join((given, target) -> format.open(path, given, target), options, log);
-    double offsetS = options.trials().clockOffsetS();
-    return offsetS == 0 ? joined : joined.shifted(offsetS);
-  }
-
-  /** A unit of time is never taken unasked, because rates that differ by a factor of 1000 can both be plausible. */
-  private static String withReadings(PlausibilityChecks.Finding finding, Recording recording, Function<Doubt.Reading, Recording> read) {
-    return recording instanceof SpikeRecording spikes && finding.check().equals("time-unit")
-        ? Readings.describe(Doubt.ofTimeUnit(finding.toString(), spikes), read)
-        : finding.toString();
   }
 
   /** The Python client saves data from memory in a folder with a random name, which would make equal conversions differ. */
@@ -185,10 +144,10 @@ public record RecordingSource(
         .put("keep_trials", settings.trials().orElse(""))
         .put("by", String.join(",", settings.conditions()))
         .set("folds", folds(settings.folds()));
-    if (settings.keepSilence()) {
+    if (settings.silence() == Silence.KEEP) {
       json.withObject("/settings").put("keep_silence", true);
     }
-    if (settings.dropSilence()) {
+    if (settings.silence() == Silence.DROP) {
       json.withObject("/settings").put("drop_silence", true);
     }
     ArrayNode stimulations = settings.stimulations().isEmpty() ? mapper.createArrayNode() : json.withArray("/settings/stimulations");

@@ -12,6 +12,7 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.TrialClocks;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,16 +156,18 @@ final class SessionColumns {
     if (!found.isEmpty()) {
       String column = found.getFirst();
       String filter = SafeText.shellWord(column + " == " + SafeText.quoted(kept.table().text(column, 0)));
-      throw new ConfigException(
+      throw Question.refusal(
           ("the trials with different values of %1$s overlap in time, as those of separate sessions do; choose how to read them: "
               + "--keep-trials %2$s takes one session; --session-id %1$s pools them, if the spikes or the table of sessions have that "
-              + "column, too; --session-id none says that they share one clock").formatted(String.join(",", found), filter));
+              + "column, too; --session-id none says that they share one clock").formatted(String.join(",", found), filter),
+          "--session-id", List.of(String.join(",", found), "none"));
     }
     clocks.restart(known).ifPresent(timeS -> {
-      throw new ConfigException(
+      throw Question.refusal(
           "the times of the trials begin anew at " + AttributeTable.cell(timeS) + " s, and the later trials overlap the earlier ones. If "
               + "they belong to several sessions, give the trials and the spikes a column session; --session-id none says that they share "
-              + "one clock");
+              + "one clock",
+          "--session-id", List.of("none"));
     });
   }
 }

@@ -10,6 +10,7 @@ import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ class FoldRuleTest {
         AttributeTable.ofRows(2).with("id", new double[] {1, 2}), new Trials(trials), times, new int[] {0, spikes, 2 * spikes});
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0, 1)), 0.5, SmoothingKernel.NONE, Optional.empty(), Optional.empty(),
-        trials.has("side") ? List.of("side") : List.of(), rule, List.of(stimulations), true, false);
+        trials.has("side") ? List.of("side") : List.of(), rule, List.of(stimulations), Silence.KEEP);
     return new RecordingSource(Path.of("session"), "test", recording, List.of(), List.of())
         .convert("test", settings, ProgressListener.NONE);
   }

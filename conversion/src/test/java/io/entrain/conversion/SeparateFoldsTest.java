@@ -14,6 +14,7 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +57,7 @@ class SeparateFoldsTest {
   private static ConvertedRecording convert(Recording recording, FoldRule rule) {
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0, 1)), 0.05, SmoothingKernel.parse("gauss:50ms"), Optional.empty(), Optional.empty(),
-        recording.trials().table().has("side") ? List.of("side") : List.of(), rule, List.of(), true, false);
+        recording.trials().table().has("side") ? List.of("side") : List.of(), rule, List.of(), Silence.KEEP);
     return new RecordingSource(Path.of("session"), "test", recording, List.of(), List.of()).convert("test", settings, ProgressListener.NONE)
         .result();
   }

@@ -14,6 +14,7 @@ import io.entrain.recording.Stimulation;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ class StimulatedTrialsTest {
   private static ConvertedRecording convert(List<String> by, StimulatedTrials... stimulations) {
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0.1, 0.9)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), by,
-        FoldRule.interleaved(1), List.of(stimulations), false, false);
+        FoldRule.interleaved(1), List.of(stimulations), Silence.UNSTATED);
     return Converter.convert(recording(), settings, "{}", ProgressListener.NONE).result();
   }
 

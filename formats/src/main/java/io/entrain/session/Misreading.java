@@ -3,24 +3,31 @@ package io.entrain.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.linalg.Quantiles;
 import io.entrain.session.PlausibilityChecks.Finding;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds results that no recording could have, and names the likely cause with the option that settles it. */
 public final class Misreading {
+  /** The answers to the question what the values of bins are. */
+  public static final List<Answer> KINDS_OF_VALUES =
+      Stream.of("counts", "rates", "deconvolved").map(kind -> Answer.of("--values", kind)).toList();
+
   /** Median interval between spikes above which times are probably not in seconds. */
   private static final double LONG_INTERVAL_S = 10;
   private static final double MAX_TRIAL_LENGTH_S = 60;
   private static final int MANY_TRIALS = 5;
   /** No neuron fires faster than this for long, Hz. */
   private static final double HIGHEST_HZ = 500;
-  /** Smoothed counts that would mean more than this are probably rates, Hz. */
-  private static final double HIGHEST_SMOOTHED_HZ = 100;
+  /** Values that are only assumed to be counts, and would mean more than this are probably rates, Hz. */
+  private static final double HIGHEST_COUNTED_HZ = 100;
   /** Rates whose mean and peak are both lower are probably numbers of spikes, Hz. */
   private static final double LOWEST_MEAN_HZ = 2;
   private static final double LOWEST_PEAK_HZ = 10;
@@ -31,7 +38,7 @@ public final class Misreading {
 
   private Misreading() {}
 
-  /** What the values of bins were taken for, where neither the file nor the user says it. */
+  /** What the values of bins were taken for, if only a name or a convention says it. */
   public enum Assumed {
     NOTHING, COUNTS, RATES
   }
@@ -47,6 +54,24 @@ public final class Misreading {
       case BinnedRecording binned -> unitGiven ? values(binned, values) : timeUnit(binned).or(() -> values(binned, values));
     };
     return ofActivity.or(() -> shortTrials(recording.trials()));
+  }
+
+  /** The options that may settle a finding. */
+  public static List<Answer> answers(Finding finding, Recording recording) {
+    if (finding.check().equals("event-time-unit")) {
+      return List.of(Answer.of("--event-time-unit", "s"));
+    } else if (recording instanceof BinnedRecording && !finding.check().equals("time-unit")) {
+      return KINDS_OF_VALUES;
+    }
+    List<Answer> answers = new ArrayList<>(List.of(Answer.of("--time-unit", "s")));
+    for (String unit : List.of("ms", "us")) {
+      Answer answer = Answer.of("--time-unit", unit);
+      answers.add(hasTrialsInSeconds(recording) ? answer.and(Answer.of("--event-time-unit", "s")) : answer);
+    }
+    if (recording instanceof SpikeRecording spikes && hasWholeTimes(spikes)) {
+      answers.add(Answer.open("--sampling-rate", "HZ", Question.sizes(spikes.units().rows(), Math.max(1, spikes.trials().count()))));
+    }
+    return answers;
   }
 
   /** The finding that the times are probably not in seconds; empty if they may be. */
@@ -67,12 +92,12 @@ public final class Misreading {
   }
 
   /** Whether the trials would be too short if their times were milliseconds. */
-  public static boolean hasTrialsInSeconds(SpikeRecording spikes) {
-    return medianLengthS(spikes.trials()) < 1000 * SHORTEST_TRIAL_S;
+  private static boolean hasTrialsInSeconds(Recording recording) {
+    return medianLengthS(recording.trials()) < 1000 * SHORTEST_TRIAL_S;
   }
 
   /** Whether the spike times are whole numbers, as samples are. */
-  public static boolean hasWholeTimes(SpikeRecording spikes) {
+  private static boolean hasWholeTimes(SpikeRecording spikes) {
     return Arrays.stream(spikes.times()).limit(1000).allMatch(time -> time == Math.rint(time));
   }
 
@@ -101,26 +126,16 @@ public final class Misreading {
     String binMs = AttributeTable.cell(1000 * binned.binWidthS());
     if (assumed == Assumed.RATES && hz <= HIGHEST_HZ) {
       return finding(
-          hz > 0 && !areEvents(binned) && hz < LOWEST_MEAN_HZ && all.getMax() / binned.binWidthS() < LOWEST_PEAK_HZ, "low-rates",
+          hz > 0 && hz < LOWEST_MEAN_HZ && all.getMax() / binned.binWidthS() < LOWEST_PEAK_HZ, "low-rates",
           "read as rates in Hz, the mean rate of a unit would be %.2g Hz; as numbers of spikes in bins of %s ms, it is %.3g Hz; say which "
               + "they are with --values counts, rates or deconvolved",
           hz, binMs, hz / binned.binWidthS());
     }
-    boolean smoothed = IntStream.range(0, counts.length).anyMatch(i -> counts[i] % 1 > 0);
     return finding(
-        assumed != Assumed.NOTHING && hz > (smoothed ? HIGHEST_SMOOTHED_HZ : HIGHEST_HZ), "high-rates",
+        assumed != Assumed.NOTHING && hz > (assumed == Assumed.COUNTS ? HIGHEST_COUNTED_HZ : HIGHEST_HZ), "high-rates",
         "the mean rate of a unit would be %.0f Hz, because the activity is read as %s in bins of %s ms; say what it is with --values, or "
             + "how long the bins are with --source-bin",
         hz, assumed == Assumed.RATES ? "rates in Hz" : "numbers of spikes", binMs);
-  }
-
-  /** Whether rates are rare peaks of more than 1 that are no whole numbers, as in deconvolved traces; numbers of spikes are not. */
-  private static boolean areEvents(BinnedRecording binned) {
-    float[] counts = binned.counts();
-    Supplier<DoubleStream> peaks =
-        () -> IntStream.range(0, counts.length).mapToDouble(i -> counts[i] / binned.binWidthS()).filter(hz -> hz > 0);
-    return 4 * peaks.get().count() < counts.length && peaks.get().average().orElse(0) > 1
-        && peaks.get().anyMatch(hz -> Math.abs(hz - Math.rint(hz)) > 1e-3);
   }
 
   private static Optional<Finding> shortTrials(Trials trials) {

@@ -5,12 +5,14 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
+import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.conversion.SessionPool;
 import io.entrain.conversion.StimulatedTrials;
 import io.entrain.coupling.CouplingEstimator;
 import io.entrain.experiment.ProgressListener;
+import io.entrain.files.DataFileException;
 import io.entrain.files.SpillFile;
 import io.entrain.job.JobContext;
 import io.entrain.job.Reporter;
@@ -26,6 +28,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -88,49 +91,65 @@ public final class ConvertJob {
     return context.run(reporter -> run(request, reporter));
   }
 
+  /** A conversion that is not yet written. {@code notes}: those on the reading of its files. */
+  private record Converted(String format, Conversion conversion, List<Note> notes) {}
+
   private static Result run(Request request, Reporter reporter) {
+    try {
+      return convert(request, request.reading(), reporter, reporter::warn, converted -> write(request, converted, reporter));
+    } catch (ConfigException | DataFileException e) {
+      throw Readings.listedIn(e, answers -> {
+        reporter.advanced("reading", 0, 1);
+        return convert(
+            request, request.reading().with(answers), ProgressListener.NONE, _ -> {}, each -> Readings.Summary.of(each.conversion));
+      });
+    }
+  }
+
+  /** {@code use}: receives the conversion while its temporary files exist. */
+  private static <T> T convert(
+      Request request, ReadingHints hints, ProgressListener progress, Consumer<Warning> warnings, Function<Converted, T> use) {
     List<StimulatedTrials> stimulations = request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations());
     ConversionSettings settings = new ConversionSettings(
         request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
-        Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(),
-        stimulations, request.reading().keepSilence(),
-        request.reading().dropSilence());
-    StudyReader study = new StudyReader(request, settings);
-    study.notes().forEach(note -> reporter.warn(warning(note)));
+        Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(), stimulations,
+        hints.silence());
+    StudyReader study = new StudyReader(request, hints, settings);
+    study.notes().stream().map(ConvertJob::warning).forEach(warnings);
     List<SessionSource> sessions = study.sessions();
+    String format;
+    List<SessionPool.Input> inputs;
     if (sessions.size() > 1) {
-      List<SessionPool.Input> inputs =
-          sessions.stream().map(session -> new SessionPool.Input(session.name(), () -> study.read(session, ProgressListener.NONE)))
-              .toList();
       Path first = sessions.getFirst().files().getFirst().path();
-      return pool(request, RecordingFormat.of(first).nameOf(first), inputs, settings, reporter);
+      format = RecordingFormat.of(first).nameOf(first);
+      inputs = sessions.stream().map(each -> new SessionPool.Input(each.name(), () -> study.read(each, ProgressListener.NONE))).toList();
+    } else {
+      RecordingSource recording = study.read(sessions.getFirst(), progress);
+      format = recording.format();
+      if (!recording.hasSessions()) {
+        return use.apply(new Converted(format, recording.convert(Release.signature(), settings, progress), recording.notes()));
+      }
+      inputs = List.of(new SessionPool.Input("", () -> recording));
     }
-    RecordingSource recording = study.read(sessions.getFirst(), reporter);
-    return recording.hasSessions()
-        ? pool(request, recording.format(), List.of(new SessionPool.Input("", () -> recording)), settings, reporter)
-        : write(request, recording.format(), recording.convert(Release.signature(), settings, reporter), recording.notes(), reporter);
-  }
-
-  private static Result pool(
-      Request request, String format, List<SessionPool.Input> inputs, ConversionSettings settings, Reporter reporter) {
     Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
     try (SpillFile spill = new SpillFile(beside)) {
-      SessionPool pool = new SessionPool(Release.signature(), settings, request.sources().imputeConditions(), spill, reporter);
-      return write(request, format, pool.convert(inputs), List.of(), reporter);
+      SessionPool pool = new SessionPool(Release.signature(), settings, request.sources().imputeConditions(), spill, progress);
+      return use.apply(new Converted(format, pool.convert(inputs), List.of()));
     }
   }
 
-  private static Result write(Request request, String format, Conversion conversion, List<Note> readingNotes, Reporter reporter) {
+  private static Result write(Request request, Converted converted, Reporter reporter) {
+    Conversion conversion = converted.conversion;
     Consumer<String> note = text -> reporter.warn(warning(Note.finding(text)));
     conversion.omissions().forEach(note);
-    Stream.concat(readingNotes.stream(), conversion.notes().stream()).map(ConvertJob::warning).forEach(reporter::warn);
+    Stream.concat(converted.notes.stream(), conversion.notes().stream()).map(ConvertJob::warning).forEach(reporter::warn);
     Path target = request.target();
     if (target != null) {
       reporter.advanced("writing", 0, 1);
       conversion.result().write(target);
       RecordingNotes.of(conversion.result(), target, CouplingEstimator::whyTooCoarse).forEach(note);
     }
-    return new Result(format, conversion, Optional.ofNullable(target), reporter.warnings());
+    return new Result(converted.format, conversion, Optional.ofNullable(target), reporter.warnings());
   }
 
   /** A note on a recording as a warning. */

@@ -4,7 +4,9 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingSource;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.hdf5.FileContent;
@@ -14,6 +16,8 @@ import io.entrain.job.Warning;
 import io.entrain.migration.OriginalDirectory;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.session.BinnedRecording;
+import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.RecordingFormat;
@@ -21,6 +25,7 @@ import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -90,7 +95,8 @@ public final class InspectJob {
       RecordingSource source = RecordingSource.inspect(path, options, hints.givesUnit(), reporter);
       source.notes().stream().map(ConvertJob::warning).forEach(reporter::warn);
       return new RecordedSession(source, source.recording() instanceof SpikeRecording spikes ? ratesHz(spikes) : new double[0]);
-    } catch (ConfigException | DataFileException e) {
+    } catch (ConfigException | DataFileException refusal) {
+      RuntimeException e = Readings.listedIn(refusal, answers -> summary(path, hints.with(answers)));
       if (RecordingFormat.isTable(path)) {
         AttributeTable table = tableOr(e, path, note);
         return Trials.areIn(table) ? new Table(Trials.of(table, 1).table(), true, e) : new Table(table, false, e);
@@ -103,6 +109,19 @@ public final class InspectJob {
           ? new OtherFile(other.get(), e)
           : new HintNeeded(RecordingFormat.of(path).name(), RecordingFormat.arrays(path), e);
     }
+  }
+
+  private static Readings.Summary summary(Path path, ReadingHints hints) {
+    Recording recording = RecordingSource.inspect(path, hints.resolve(), hints.givesUnit(), ProgressListener.NONE).recording();
+    int trials = Math.max(1, recording.trials().count());
+    boolean byTrial = recording instanceof SpikeRecording && !recording.hasOneClock();
+    double[] ratesHz = switch (recording) {
+      case SpikeRecording spikes -> ratesHz(spikes);
+      case BinnedRecording binned -> binned.meanHz((_, _) -> true);
+    };
+    return new Readings.Summary(
+        ratesHz.length, trials, byTrial ? durationS(recording.trials()) / trials : recording.lastS() - recording.firstS(),
+        Arrays.stream(ratesHz).filter(Double::isFinite).average().orElse(0), hints);
   }
 
   /** If a table cannot be read as one of attributes either, the first problem is the one that counts. */

@@ -8,14 +8,15 @@ import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
+import io.entrain.session.reading.Silence;
 import io.entrain.session.reading.SourceOption;
 import io.entrain.session.reading.TrialOptions;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param clockOffset time that is added to the times of the activity to put them on the clock of the trials, s
  * @param keepSilence whether long silences count as real, not as time in which units were not observed
  * @param dropSilence whether they count as such time even if they could be real
+ * @param dropGaps whether only those that look like gaps do
  * @param unitId the columns that together name the unit of a spike; empty: found in the files
  * @param trialId the same for its trial
  * @param sessionId the same for its session; {@code none}: a source has only one
@@ -52,6 +54,7 @@ public record ReadingHints(
     @Nullable Double clockOffset,
     boolean keepSilence,
     boolean dropSilence,
+    boolean dropGaps,
     List<String> unitId,
     List<String> trialId,
     List<String> sessionId) {
@@ -65,7 +68,29 @@ public record ReadingHints(
         cells.get(SourceOption.VALUES), number(cells, SourceOption.MEAN_RATE), cells.get(SourceOption.DATASET),
         cells.get(SourceOption.AXES),
         first == null ? null : first.intValue(), cells.get(SourceOption.EVENT_TIME_UNIT), seconds(cells, SourceOption.CLOCK_OFFSET), false,
-        false, columns(cells, SourceOption.UNIT_ID), columns(cells, SourceOption.TRIAL_ID), List.of());
+        false, false, columns(cells, SourceOption.UNIT_ID), columns(cells, SourceOption.TRIAL_ID), List.of());
+  }
+
+  /** These hints with the options that answer a {@link Question}, by their flags. */
+  ReadingHints with(Map<String, String> answers) {
+    ReadingHints given = parse(
+        Stream.of(SourceOption.values()).filter(option -> answers.containsKey(option.flag()))
+            .collect(Collectors.toMap(option -> option, option -> answers.get(option.flag()))));
+    return new ReadingHints(
+        answers.getOrDefault("--time-unit", timeUnit), samplingRate, sourceBin, answers.getOrDefault("--values", values), meanRate,
+        answers.getOrDefault("--dataset", dataset), answers.getOrDefault("--axes", axes),
+        given.firstNumber == null ? firstNumber : given.firstNumber, answers.getOrDefault("--event-time-unit", eventTimeUnit),
+        given.clockOffset == null ? clockOffset : given.clockOffset, keepSilence || answers.containsKey("--keep-silence"),
+        dropSilence || answers.containsKey("--drop-silence"), dropGaps || answers.containsKey("--drop-gaps"),
+        given.unitId.isEmpty() ? unitId : given.unitId, given.trialId.isEmpty() ? trialId : given.trialId,
+        answers.containsKey("--session-id") ? List.of(answers.get("--session-id").split(",")) : sessionId);
+  }
+
+  Silence silence() {
+    if (Stream.of(keepSilence, dropSilence, dropGaps).filter(given -> given).count() > 1) {
+      throw new ConfigException("`keep_silence`, `drop_silence`, `drop_gaps`: only one of them can be given");
+    }
+    return keepSilence ? Silence.KEEP : dropSilence ? Silence.DROP : dropGaps ? Silence.DROP_GAPS : Silence.UNSTATED;
   }
 
   private static @Nullable Double number(Map<SourceOption, String> cells, SourceOption option) {
@@ -115,7 +140,7 @@ public record ReadingHints(
         Optional.ofNullable(meanRate), Optional.ofNullable(dataset), Optional.ofNullable(axes),
         new TrialOptions(
             Optional.empty(), Optional.ofNullable(eventTimeUnit).map(ReadingHints::parseEventUnit),
-            Objects.requireNonNullElse(clockOffset, 0.0), Optional.empty()),
+            Optional.ofNullable(clockOffset), Optional.empty(), silence()),
         Optional.ofNullable(firstNumber), new Identifiers(unitId, trialId, sessionId, List.of(), Trials.START));
   }
 

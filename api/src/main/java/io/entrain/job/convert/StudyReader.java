@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 /** Reads the sessions of a conversion, each with its own options and trials. Thread-safe. */
 final class StudyReader {
   private final ConvertJob.Request request;
+  private final ReadingHints hints;
   private final ConversionSettings settings;
   private final Optional<SessionTable> table;
   private final List<SessionSource> sessions;
@@ -45,11 +46,12 @@ final class StudyReader {
 
   private record TrialTable(SharedTrials trials, ReadingLog log) {}
 
-  StudyReader(ConvertJob.Request request, ConversionSettings settings) {
+  /** {@code hints}: those of the request, perhaps with answers to a question. */
+  StudyReader(ConvertJob.Request request, ReadingHints hints, ConversionSettings settings) {
+    this.hints = hints;
     this.request = request;
     this.settings = settings;
     ConvertSources sources = request.sources();
-    ReadingHints hints = request.reading();
     table = Optional.ofNullable(sources.table()).map(file -> new SessionTable(file, hints.sessionId()));
     sessions = table.map(listed -> listed.sessions(sources.blocks())).orElseGet(sources::sessions);
     List<SourceFile> files = sessions.stream().flatMap(session -> session.files().stream()).toList();
@@ -90,7 +92,7 @@ final class StudyReader {
         ? RecordingFormat.of(first)
         : new SessionReader(
             session.files(), blockTrials, option -> Objects.requireNonNull(overrides.get(option)).get(), namesDatasets::get, chosen);
-    boolean unitGiven = request.reading().givesUnit() || session.files().stream().anyMatch(
+    boolean unitGiven = hints.givesUnit() || session.files().stream().anyMatch(
         source -> !Collections.disjoint(source.own(), Set.of(SourceOption.TIME_UNIT, SourceOption.SAMPLING_RATE, SourceOption.SOURCE_BIN)));
     try {
       ReadingOptions options = common.withTrialTable(TrialPlace.of(file).table);

@@ -60,6 +60,14 @@ class AmbiguousRecordingsTest {
     return Entrain.convert(source, folder.resolve("converted.h5"), options);
   }
 
+  /** Asserts that a column raises a question, and that the six units stay if the user says so. */
+  private void assertAsksBeforeKeepingSixUnits(Path source, String otherReading) {
+    assertThatThrownBy(() -> convert(source)).hasMessageContainingAll("--unit-id unit gives 6 units", otherReading);
+    options.unitId("unit");
+    assertSixUnits(source);
+    options.unitId();
+  }
+
   private AttributeTable assertSixUnits(Path source) {
     AttributeTable units = convert(source).neurons();
     assertThat(units.numbers("rate")).containsExactly(new double[] {15, 15, 15, 15, 15, 15}, within(2.5));
@@ -94,17 +102,18 @@ class AmbiguousRecordingsTest {
   }
 
   @Test
-  void shouldNotSplitAUnitWhosePeakChannelVariesAlongAProbe() {
+  void shouldAskAboutAPeakChannelThatVariesAlongAProbe() {
     SplittableRandom random = new SplittableRandom(1);
-    assertSixUnits(spikes("channel,unit,time", spike -> unit(spike) + random.nextInt(3) + "," + spike));
+    assertAsksBeforeKeepingSixUnits(
+        spikes("channel,unit,time", spike -> unit(spike) + random.nextInt(3) + "," + spike), " channel,unit gives 18 units");
   }
 
-  /** All units occur on all channels, so only their refractory periods tell. */
   @Test
-  void shouldNotSplitAUnitWhosePeakChannelVariesWithinATetrode() {
+  void shouldAskAboutAPeakChannelThatVariesWithinATetrode() {
     SplittableRandom random = new SplittableRandom(1);
-    assertSixUnits(
-        spikes("channel,unit,time", spike -> random.nextInt(4) + "," + unit(spike) + "," + Math.floor(1000 * time(spike)) * 0.00101));
+    assertAsksBeforeKeepingSixUnits(
+        spikes("channel,unit,time", spike -> random.nextInt(4) + "," + unit(spike) + "," + Math.floor(1000 * time(spike)) * 0.00101),
+        " channel,unit gives 24 units");
   }
 
   @Test
@@ -116,33 +125,31 @@ class AmbiguousRecordingsTest {
   }
 
   @Test
-  void shouldKeepUnitsThatMayBeTrackedAcrossSessionsButListTheReadings() {
+  void shouldAskWhetherUnitsAreTrackedAcrossSessions() {
     Path tracked = spikes("session,unit,time", spike -> (time(spike) < 30 ? "a," : "b,") + spike);
-    assertSixUnits(tracked);
-    assertThat(convert(tracked).warnings()).anyMatch(each -> each.message().contains(" session,unit gives 12 units"));
+    assertAsksBeforeKeepingSixUnits(tracked, " session,unit --drop-silence gives 12 units");
     Path both = spikes("session,channel,unit,time", s -> (time(s) < 30 ? "a," : "b,") + unit(s) / 2 + "," + unit(s) % 2 + "," + time(s));
-    assertThatThrownBy(() -> convert(both)).hasMessageContainingAll(" session,channel,unit gives 12 units", " channel,unit gives 6 units");
+    assertThatThrownBy(() -> convert(both))
+        .hasMessageContainingAll(" session,channel,unit --drop-silence gives 12 units", " channel,unit gives 6 units");
   }
 
   @Test
-  void shouldKeepUnitsWhoseRatesADrugChangesAndWarn() {
+  void shouldAskWhetherUnitsAreTheSameAfterADrug() {
     List<String> spikes = SyntheticSessions.spikes(1, 6, TRIALS, (_, _, _) -> 40, "left").stream()
         .filter(spike -> Math.floorMod(spike.hashCode(), 6) <= (time(spike) < 30 ? unit(spike) : 5 - unit(spike)))
         .map(spike -> (time(spike) < 30 ? "baseline," : "muscimol,") + spike).toList();
-    ConversionResult result = convert(data.table("spikes", "epoch,unit,time", spikes));
-    assertThat(result.neurons().rows()).isEqualTo(6);
-    assertThat(result.warnings()).anyMatch(each -> each.message().contains(" unit gives 6 units"));
-    assertThatThrownBy(() -> convert(data.table("spikes", "day,unit,time", spikes))).hasMessageContaining(" day,unit gives 12 units");
+    Path file = data.table("spikes", "epoch,unit,time", spikes);
+
+    assertThatThrownBy(() -> convert(file)).hasMessageContainingAll(" unit gives 6 units", " epoch,unit --drop-silence gives 12 units");
     options.unitId("unit");
-    assertThat(convert(data.table("spikes", "epoch,unit,time", spikes)).warnings()).noneMatch(each -> each.message().contains("in-doubt"));
+    assertThat(convert(file).neurons().rows()).isEqualTo(6);
   }
 
   @Test
-  void shouldKeepPoissonUnitsWhoseSpikesHaveRandomLabelsAndWarn() {
+  void shouldAskAboutRandomLabelsOfSpikes() {
     SplittableRandom random = new SplittableRandom(1);
     Path file = spikes("shape,unit,time", spike -> (random.nextBoolean() ? "narrow," : "wide,") + spike);
-    assertSixUnits(file);
-    assertThat(convert(file).warnings()).anyMatch(each -> each.message().contains(" shape,unit gives 12 units"));
+    assertAsksBeforeKeepingSixUnits(file, " shape,unit gives 12 units");
   }
 
   @Test
@@ -154,11 +161,22 @@ class AmbiguousRecordingsTest {
   }
 
   @Test
+  void shouldNotAskAboutColumnsWhoseMeaningIsStated() {
+    SplittableRandom random = new SplittableRandom(1);
+    options.trials(data.table("trials", "start_time,stop_time,side", SyntheticSessions.trials(TRIALS, "left", "right")));
+    UnaryOperator<String> side = spike -> (int) time(spike) % 2 == 0 ? "left," : "right,";
+
+    assertSixUnits(spikes("amplitude,xy,unit,time", spike -> random.nextInt(3) + "," + random.nextDouble() + "," + spike));
+    assertSixUnits(spikes("side,unit,time", spike -> side.apply(spike) + spike));
+    assertSixUnits(spikes("trial,hand,unit,time", spike -> (int) time(spike) + "," + side.apply(spike) + spike));
+  }
+
+  @Test
   void shouldOfferMicroseconds() {
     Path file = spikes("cell,timestamp", spike -> unit(spike) + "," + (5_000_000_000L + Math.round(1e6 * time(spike))));
     options.trials(
         data.table("trials", "start_time,stop_time", IntStream.range(5000, 5060).mapToObj(s -> s + "000000," + s + "500000").toList()));
-    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" us gives 6 units, 60 trials, 60 s");
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(" us gives 6 units, 60 trials, 0.5 s, 15.1 Hz");
     options.timeUnit("us");
     assertSixUnits(file);
   }
@@ -178,7 +196,7 @@ class AmbiguousRecordingsTest {
     Path file = folder.resolve("counts.h5");
     new Hdf5Writer(FileHeader.current("")).array("spk", counts).doubles("bin_size", new double[] {0.004}).write(file);
     assertThatThrownBy(() -> convert(file)).hasMessageContaining("bin_size = 0.004");
-    options.sourceBin(0.004);
+    options.sourceBin(0.004).values("counts");
     assertSixUnits(file);
   }
 
@@ -219,7 +237,7 @@ class AmbiguousRecordingsTest {
     assertThat(convert(data.table("spikes", "unit,time", centred)).warnings()).noneMatch(each -> each.message().contains("no unit fires"));
   }
 
-  /** No number occurs on most channels, and those of a number are neighbours. Only the violated refractory periods tell. */
+  /** No number occurs on most channels, and those of a number are neighbours. */
   @Test
   void shouldNotTakeTheChannelsOfFewKeptClustersForPeakChannels() {
     Path file = spikes("ch,unit,time", spike -> unit(spike) + "," + unit(spike) / 2 + "," + Math.floor(1000 * time(spike)) * 0.00101);
@@ -248,7 +266,7 @@ class AmbiguousRecordingsTest {
   @Test
   void shouldAskWhetherUnitsAreTheSameOnAnotherDay() {
     Path file = spikes("date,unit,time", spike -> unit(spike) / 3 + "," + unit(spike) % 3 + "," + (time(spike) + unit(spike) / 3 * 86_400));
-    assertThatThrownBy(() -> convert(file)).hasMessageContainingAll(" date,unit gives 6 units", " unit gives 3 units");
+    assertThatThrownBy(() -> convert(file)).hasMessageContainingAll(" date,unit gives 3 units", " unit gives 3 units");
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.entrain.Entrain;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.job.SyntheticSessions;
-import io.entrain.job.Warning;
 import io.entrain.job.convert.KnownBins.Bin;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;
@@ -34,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import us.hebi.matlab.mat.format.Mat5;
 import us.hebi.matlab.mat.types.Matrix;
 
-/** What a row of a table is follows from its data. Where they do not tell, a message names the option that does. */
+/** Where a table does not say what its rows and values are, a message names the option that does. */
 class BinnedTablesTest {
   private static final KnownBins TRUTH = new KnownBins(1);
 
@@ -68,20 +67,42 @@ class BinnedTablesTest {
     return Entrain.convert(source, folder.resolve("converted.h5"), options);
   }
 
-  private static String warnings(ConversionResult result) {
-    return result.warnings().stream().map(Warning::message).collect(Collectors.joining("\n"));
-  }
-
   @Test
   void shouldReadCountsUnaskedWithOrWithoutTheirZeros() {
-    TRUTH.assertRates(convert(longTable("y", _ -> true)), "all rows");
+    TRUTH.assertRates(convert(longTable("n_spikes", _ -> true)), "all rows");
     TRUTH.assertRates(convert(longTable("count", bin -> TRUTH.count(bin) > 0)), "without zeros");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"amplitude", "xyz", "rate"})
+  @ValueSource(strings = {"amplitude", "xyz"})
   void shouldKeepSpikesWithRoundedTimesAndAMeasure(String measure) {
     TRUTH.assertRates(convert(spikes("trial,side,neuron,time," + measure, BinnedTablesTest::key)), measure);
+  }
+
+  @Test
+  void shouldAskAboutSpikesWithAMeasureThatIsCalledLikeActivity() {
+    Path file = spikes("trial,side,neuron,time,rate", BinnedTablesTest::key);
+
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("--dataset time gives 8 units, 30 trials");
+    options.dataset("time");
+    TRUTH.assertRates(convert(file), "rate");
+  }
+
+  @Test
+  void shouldAskWhatTheValuesOfAColumnWithAnUnknownNameAre() {
+    assertThatThrownBy(() -> convert(longTable("y", _ -> true)))
+        .hasMessageContainingAll(
+            "--values counts gives 8 units, 30 trials, 1 s, 25 Hz", "--values rates gives 8 units, 30 trials, 1 s, 1.25");
+  }
+
+  @Test
+  void shouldAskWhetherEmptyCellsAreZerosIfTheTableHasNone() {
+    List<String> rows = KnownBins.all().stream().map(bin -> key(bin) + "," + (TRUTH.count(bin) == 0 ? "" : TRUTH.count(bin))).toList();
+    Path file = data.table("bins", "trial,side,neuron,time,count", rows);
+
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("--keep-silence gives 8 units, 30 trials, 1 s, 25 Hz");
+    options.keepSilence();
+    TRUTH.assertRates(convert(file), "empty cells");
   }
 
   @Test
@@ -113,8 +134,12 @@ class BinnedTablesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shouldNotTakeTheEndOfAShortTrialForSilence(boolean omitsZeros) {
-    ConversionResult result =
-        convert(longTable("count", bin -> (bin.trial() > 9 || bin.bin() < 10) && (!omitsZeros || TRUTH.count(bin) > 0)));
+    Path file = longTable("count", bin -> (bin.trial() > 9 || bin.bin() < 10) && (!omitsZeros || TRUTH.count(bin) > 0));
+    if (omitsZeros) {
+      assertThatThrownBy(() -> convert(file)).hasMessageContaining("in 10 trials, no unit has a row");
+      options.dropSilence();
+    }
+    ConversionResult result = convert(file);
     double lastBinHz = IntStream.range(5, 15).map(i -> TRUTH.counts[2 * i][19][5]).average().orElseThrow() / KnownBins.BIN_S;
     assertThat((double) ConvertedRecording.rates(result.file()).getFirst()[19 * KnownBins.UNITS + 5]).isCloseTo(lastBinHz, within(1e-3));
   }
@@ -139,14 +164,14 @@ class BinnedTablesTest {
   }
 
   @Test
-  void shouldLeaveOutWhatDescribesTrialsInAWideTableAndWarnOfOtherColumns() {
+  void shouldAskWhichColumnsOfAWideTableAreUnits() {
     List<String> rows = KnownBins.all().stream().filter(bin -> bin.unit() == 0).map(
         bin -> KnownBins.startS(bin.trial()) + bin.bin() * KnownBins.BIN_S + "," + (bin.trial() + 1) + "," + bin.bin() % 3
             + Arrays.stream(TRUTH.counts[bin.trial()][bin.bin()]).mapToObj(count -> "," + count).collect(Collectors.joining()))
         .toList();
     Path file = data.table("wide", "time,run,other,n1,n2,n3,n4,n5,n6,n7,n8", rows);
     options.trials(KnownBins.trials(data));
-    assertThat(warnings(convert(file))).contains("run is not used: it is constant over long runs", "other: read as units", "n*");
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("--dataset \"n*\" gives 8 units, 30 trials, 1 s, 25 Hz");
     options.dataset("m*");
     assertThatThrownBy(() -> convert(file)).hasMessageContaining("has no columns 'm*'");
     options.dataset("n*");
@@ -204,10 +229,9 @@ class BinnedTablesTest {
     Path file = folder.resolve("conditions.mat");
     Mat5.writeToFile(Mat5.newMatFile().addArray("data", Mat5.newCell(1, 2).set(0, arrays.get(0)).set(1, arrays.get(1))), file.toFile());
     options.by("condition").sourceBin(KnownBins.BIN_S);
-    if (unitsFirst) {
-      assertThatThrownBy(() -> convert(file)).hasMessageContaining("unit,time,trial gives 8 units, 30 trials");
-      options.axes("unit,time,trial");
-    }
+    String axes = unitsFirst ? "unit,time,trial" : "trial,time,unit";
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining(axes + " --values counts gives 8 units, 30 trials");
+    options.axes(axes).values("counts");
     TRUTH.assertRates(convert(file), "cell");
   }
 }

@@ -1,8 +1,6 @@
 package io.entrain.job.convert;
 
 import io.entrain.ConvertOptions;
-import io.entrain.hdf5.FileHeader;
-import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.job.SyntheticSessions;
 import io.entrain.job.convert.KnownBins.Bin;
 import java.nio.file.Path;
@@ -14,28 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One of the ways to save {@link KnownBins}: as a long or a wide table with random names and orders, or as an array. */
+/** One of the ways to save {@link KnownBins}: as a long or a wide table with random names and orders. */
 final class BinsLayout {
   private enum Form {
-    LONG, LONG_WITHOUT_ZEROS, WIDE, ARRAY
+    LONG, LONG_WITHOUT_ZEROS, WIDE
   }
 
   private enum Clock {
     TRIAL, SESSION, SESSION_WITH_TRIALS
   }
 
-  private static final List<String> ORDERS =
-      List.of("trial,time,unit", "trial,unit,time", "time,trial,unit", "time,unit,trial", "unit,trial,time", "unit,time,trial");
-
   private final SplittableRandom random;
   private final KnownBins truth;
   private final SyntheticSessions files;
   private final Form form;
-  private final String axes;
   private final Clock clock;
   private final String timeColumn;
   private final String unitColumn;
@@ -45,20 +38,19 @@ final class BinsLayout {
   private final boolean restarts;
   private final boolean hasTrialTable;
 
-  /** Successive seeds give all forms, and all orders of axes. */
+  /** Successive seeds give all forms. */
   BinsLayout(int seed, KnownBins truth, Path folder) {
     random = new SplittableRandom(seed);
     this.truth = truth;
     files = new SyntheticSessions(folder);
     form = Form.values()[seed % Form.values().length];
-    axes = ORDERS.get(seed / Form.values().length % ORDERS.size());
     clock = pick(List.of(Clock.TRIAL, Clock.TRIAL, Clock.SESSION, Clock.SESSION_WITH_TRIALS));
     timeColumn = pick(List.of("time", "t", "time_ms", "bin", "bin_center"));
     unitColumn = pick(List.of("unit", "neuron", "cell_id", "unit_index", "channel", "xyz"));
     trialColumn = pick(List.of("trial", "trial_id", "rep"));
     valueColumn = pick(List.of("count", "spikes", "n_spikes", "rate", "value", "y"));
     restarts = clock == Clock.TRIAL && random.nextBoolean();
-    hasTrialTable = form == Form.ARRAY || clock != Clock.TRIAL || !restarts && random.nextBoolean();
+    hasTrialTable = clock != Clock.TRIAL || !restarts && random.nextBoolean();
   }
 
   private <T> T pick(List<T> choices) {
@@ -70,9 +62,6 @@ final class BinsLayout {
   }
 
   Path write() {
-    if (form == Form.ARRAY) {
-      return writeArray();
-    }
     Map<String, Function<Bin, Object>> columns = new LinkedHashMap<>();
     columns.put(timeColumn, this::time);
     columns.put("speed", each -> Math.round(1e4 * Math.abs(Math.sin(each.trial() + each.bin() / 7.0))) / 1e3);
@@ -114,51 +103,9 @@ final class BinsLayout {
     };
   }
 
-  private Path writeArray() {
-    List<String> order = List.of(axes.split(","));
-    Map<String, Integer> sizes = Map.of("trial", KnownBins.TRIALS, "time", KnownBins.BINS, "unit", KnownBins.UNITS);
-    int[] values = new int[KnownBins.all().size()];
-    for (Bin each : KnownBins.all()) {
-      Map<String, Integer> index = Map.of("trial", each.trial(), "time", each.bin(), "unit", each.unit());
-      int at = 0;
-      for (String axis : order) {
-        at = at * sizes.get(axis) + index.get(axis);
-      }
-      values[at] = truth.count(each);
-    }
-    Path file = files.folder().resolve("bins.h5");
-    new Hdf5Writer(FileHeader.current("")).ints("data", values, order.stream().mapToLong(sizes::get).toArray()).write(file);
-    return file;
-  }
-
-  /** Takes a remedy from a message, as a user would who knows what the columns and axes are. Returns false if it names none. */
-  boolean follow(String message, ConvertOptions options) {
-    String trialId = offered(message, "trial.?id", trialColumn);
-    if (!offered(message, "axes", axes).isEmpty()) {
-      options.axes(axes);
-    } else if (message.matches("(?is).*source.?bin\\W+must be given.*")) {
-      options.sourceBin(KnownBins.BIN_S);
-    } else if (form != Form.WIDE && !offered(message, "unit.?id", unitColumn + "(?!,)").isEmpty()) {
-      options.unitId(unitColumn);
-    } else if (!trialId.isEmpty()) {
-      options.trialId(trialId.split(","));
-    } else if (!offered(message, "dataset", valueColumn).isEmpty()) {
-      options.dataset(valueColumn);
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  /** The value of an option in a message, if it begins as given; otherwise an empty text. */
-  private static String offered(String message, String option, String beginning) {
-    return Pattern.compile("(?i)" + option + "\\W+(" + beginning + "\\b[\\w,]*)").matcher(message).results().map(found -> found.group(1))
-        .findFirst().orElse("");
-  }
-
   @Override
   public String toString() {
-    return "%s, axes %s, clock %s, restarts: %s, table of trials: %s; columns %s, %s, %s, %s"
-        .formatted(form, axes, clock, restarts, hasTrialTable, timeColumn, unitColumn, trialColumn, valueColumn);
+    return "%s, clock %s, restarts: %s, table of trials: %s; columns %s, %s, %s, %s"
+        .formatted(form, clock, restarts, hasTrialTable, timeColumn, unitColumn, trialColumn, valueColumn);
   }
 }

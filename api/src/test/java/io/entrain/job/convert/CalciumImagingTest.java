@@ -99,21 +99,22 @@ class CalciumImagingTest {
       Arrays.setAll(calcium, cell -> calcium[cell] * Math.exp(-1 / (30 * tauS)) + (random.nextInt(30) == 0 ? random.nextDouble(9, 30) : 0));
       Arrays.setAll(frame, cell -> baseline + calcium[cell] + noise * random.nextGaussian());
     }
-    Path file = folder.resolve("traces.h5");
+    Path file = folder.resolve("traces-" + tauS + "-" + baseline + ".h5");
     new Hdf5Writer(FileHeader.current("")).array("C", frames).write(file);
     return file;
   }
 
   @Test
-  void shouldRecogniseFluorescenceOfAnyNameUnlessItIsCalledRates() {
+  void shouldAskAboutTracesOfAnyShapeAndRefuseABaselineUnlessItIsCalledRates() {
     Path target = folder.resolve("converted.h5");
-    ConvertOptions frames = ConvertOptions.defaults().samplingRate(30).bin(0.1);
-    assertThatThrownBy(() -> Entrain.convert(filtered(0.8, 0, 0), target, frames)).hasMessageContaining("rises quickly and decays slowly");
-    assertThatThrownBy(() -> Entrain.convert(filtered(0.8, 40, 2), target, frames)).hasMessageContaining("like raw fluorescence");
-    assertThat(Entrain.convert(filtered(0.05, 0, 0), target, frames).neurons().rows()).isEqualTo(5);
-    assertThat(Entrain.convert(filtered(0.8, 0, 0), target, frames.values("rates")).neurons().rows()).isEqualTo(5);
-    assertThat(Entrain.convert(filtered(0.8, 0, 0), target, frames.values("deconvolved").meanRate(2)).warnings())
-        .anyMatch(warning -> warning.message().contains("decays slowly"));
+    ConvertOptions frames = ConvertOptions.defaults().samplingRate(30).bin(0.1).axes("time,unit");
+
+    for (Path file : List.of(filtered(0.8, 0, 0), filtered(0.8, 40, 2), filtered(0.05, 0, 0))) {
+      assertThatThrownBy(() -> Entrain.convert(file, target, frames)).hasMessageContaining("say which with --values");
+    }
+    assertThat(Entrain.convert(filtered(0.8, 40, 2), target, frames.values("rates")).neurons().rows()).isEqualTo(5);
+    assertThatThrownBy(() -> Entrain.convert(filtered(0.8, 40, 2), target, frames.values("deconvolved").meanRate(2)))
+        .hasMessageContaining("like raw fluorescence");
   }
 
   @Test
@@ -121,7 +122,7 @@ class CalciumImagingTest {
     Path file = folder.resolve("traces.h5");
     new Hdf5Writer(FileHeader.current("")).array("activity", traces(FRAMES, 0)).write(file);
     options.samplingRate(30);
-    assertThatThrownBy(() -> convert(file)).hasMessageContaining("only if it has deconvolved traces");
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("--values deconvolved gives 3 units");
     options.values("deconvolved");
     assertImaged(convert(file), 3);
     options.values("counts");

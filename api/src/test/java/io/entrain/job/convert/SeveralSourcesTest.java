@@ -189,7 +189,7 @@ class SeveralSourcesTest {
       new Hdf5Writer(FileHeader.current("")).array("counts", new KnownBins(seed).counts).array("good", new KnownBins(seed + 2).counts)
           .write(folder.resolve(seed + ".h5"));
     }
-    ConvertOptions binned = ConvertOptions.defaults().sourceBin(KnownBins.BIN_S);
+    ConvertOptions binned = ConvertOptions.defaults().sourceBin(KnownBins.BIN_S).axes("trial,time,unit").values("counts");
     Path misspelt = data.table("sessions", "source,dataset", List.of("0.h5,good", "1.h5,godo"));
     assertThatThrownBy(() -> Entrain.convertSessions(misspelt, target, binned)).hasMessageContaining("no array godo");
     Path studies = data.table("sessions", "source,dataset", List.of("0.h5,first study", "1.h5,second study"));

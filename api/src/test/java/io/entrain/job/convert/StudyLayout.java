@@ -35,7 +35,7 @@ final class StudyLayout {
     SHARED, PER_SESSION, IN_SPIKES
   }
 
-  final String sessionColumn;
+  private final String sessionColumn;
   final String sideColumn;
 
   private final SplittableRandom random;

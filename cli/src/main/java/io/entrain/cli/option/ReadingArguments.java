@@ -26,13 +26,14 @@ public final class ReadingArguments {
   @Nullable
   Double clockOffset;
 
-  @Option(
-      names = "--keep-silence",
-      description = "All silence is real. Without this, a long one that must be a gap counts as time in which units were not observed.")
+  @Option(names = "--keep-silence", description = "All silence is real, even if it looks like a gap in the recording.")
   boolean keepSilence;
 
   @Option(names = "--drop-silence", description = "Long silences count as gaps even if they recur or go with a condition.")
   boolean dropSilence;
+
+  @Option(names = "--drop-gaps", description = "Long silences count as gaps unless they recur or go with a condition.")
+  boolean dropGaps;
 
   @Option(
       names = "--sampling-rate", paramLabel = "HZ",
@@ -71,8 +72,8 @@ public final class ReadingArguments {
   @Option(
       names = "--axes",
       paramLabel = "A",
-      description = "Axes of binned activity in order, such as unit,time (default: trial,time,unit). Of a cell array of spike times: "
-          + "unit,trial, trial,unit, or unit,unit for channels and their units.")
+      description = "Axes of an array in order, such as trial,time,unit or unit,time; trial,time for one unit. Of a cell array of spike "
+          + "times: unit,trial, trial,unit, or unit,unit for channels and their units.")
   @Nullable
   String axes;
 
@@ -115,7 +116,8 @@ public final class ReadingArguments {
     public static ReadingHints of(ReadingArguments given) {
       return new ReadingHints(
           given.timeUnit, given.samplingRate, given.bin, given.values, given.meanRate, given.dataset, given.axes, given.firstNumber,
-          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.unitId, given.trialId, given.sessionId);
+          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.dropGaps, given.unitId, given.trialId,
+          given.sessionId);
     }
   }
 }

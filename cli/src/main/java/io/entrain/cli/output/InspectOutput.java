@@ -58,11 +58,12 @@ public final class InspectOutput extends JobConsole {
       }
       case InspectJob.RecordedSession(RecordingSource source, double[] ratesHz) -> recording(source, ratesHz);
       case InspectJob.Table(AttributeTable table, boolean trials, RuntimeException problem) -> {
-        screen.line(trials ? "table of trials, for 'entrain convert --trials'" : "table, but not a recording: " + problem.getMessage());
+        (trials ? "table of trials, for 'entrain convert --trials'" : "table, but not a recording: " + problem.getMessage()).lines()
+            .forEach(screen::line);
         columns(trials ? "trials" : "rows", table);
       }
       case InspectJob.OtherFile(FileContent datasets, RuntimeException problem) -> {
-        screen.line("HDF5 file, but not a complete recording: " + problem.getMessage());
+        ("HDF5 file, but not a complete recording: " + problem.getMessage()).lines().forEach(screen::line);
         content(datasets);
       }
       case InspectJob.HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) -> {
@@ -70,7 +71,7 @@ public final class InspectOutput extends JobConsole {
         if (!arrays.isEmpty()) {
           content(new FileContent(Map.of(), arrays));
         }
-        screen.text("To read it as a recording, 'inspect' and 'convert' need more information: " + problem.getMessage());
+        ("To read it as a recording, 'inspect' and 'convert' need more information: " + problem.getMessage()).lines().forEach(screen::text);
       }
     }
   }

@@ -16,6 +16,7 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +66,9 @@ class ClockTest {
 
   @Test
   void shouldTellTheCentresOfBinsFromTheirEdges() {
-    assertTrueRates(files.read(files.write(counts("d").doubles("t", bins(0.005)), "centres.h5")));
+    assertTrueRates(files.read(files.write(counts("counts").doubles("t", bins(0.005)), "centres.h5")));
     double[] edges = DoubleStream.concat(Arrays.stream(bins(0)), DoubleStream.of(125)).toArray();
-    assertTrueRates(files.read(files.write(counts("d").doubles("bin_edges", edges), "edges.h5")));
+    assertTrueRates(files.read(files.write(counts("counts").doubles("bin_edges", edges), "edges.h5")));
   }
 
   @Test
@@ -83,7 +84,7 @@ class ClockTest {
   void shouldRefuseALengthOfBinsThatContradictsTheTimeAxis() {
     Path file = files.write(counts("counts").doubles("time", bins(0)), "counts.h5");
 
-    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withBin(0.02)))
+    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withBin(0.02).withAxes("time,unit")))
         .hasMessageContaining("/time has steps of 0.01 s");
   }
 
@@ -181,6 +182,6 @@ class ClockTest {
         .write(files.folder().resolve("cues.txt"), Arrays.stream(KnownRates.ofTrials(KnownRates::cueS)).mapToObj(String::valueOf).toList());
     RecordingSource source = files.read(files.npz(complete, time -> time, Map.of()), list, ReadingOptions.DEFAULT);
 
-    assertRates(convert(source, KnownRates.settings(Trials.START, 1, false)), complete.ratesHz(_ -> true));
+    assertRates(convert(source, KnownRates.settings(Trials.START, 1, Silence.UNSTATED)), complete.ratesHz(_ -> true));
   }
 }

@@ -1,16 +1,20 @@
 package io.entrain.session.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
+import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.DoubleUnaryOperator;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import us.hebi.matlab.mat.format.Mat5;
 import us.hebi.matlab.mat.format.Mat5File;
 import us.hebi.matlab.mat.types.Array;
@@ -69,9 +74,15 @@ record KnownFiles(Path folder) {
     return RecordingSource.read(source, Optional.empty(), options, options.secondsPerUnit() != 1, ProgressListener.NONE);
   }
 
+  /** The options of each answer to the question that a reading raises. */
+  static List<String> answers(ThrowingCallable reading) {
+    return Question.in(catchThrowable(reading)).orElseThrow().answers().stream()
+        .map(answer -> new Readings.Reading(answer.options(), "").words()).toList();
+  }
+
   /** Converts the second after the cue. */
   static Conversion convert(RecordingSource source) {
-    return convert(source, KnownRates.settings("cue", 1, false));
+    return convert(source, KnownRates.settings("cue", 1, Silence.UNSTATED));
   }
 
   static Conversion convert(RecordingSource source, ConversionSettings settings) {

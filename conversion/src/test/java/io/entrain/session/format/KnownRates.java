@@ -9,6 +9,7 @@ import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import io.entrain.session.reading.TrialOptions;
 import java.util.Arrays;
 import java.util.Collections;
@@ -114,17 +115,18 @@ record KnownRates(long[][] samples, int[][] gaps) {
         .toArray();
   }
 
-  static ConversionSettings settings(String event, double toS, boolean keepSilence) {
+  static ConversionSettings settings(String event, double toS, Silence silence) {
     return new ConversionSettings(
         event, Optional.of(new Window(0, toS)), 1.0 / BINS, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(),
-        FoldRule.interleaved(1), List.of(), keepSilence, false);
+        FoldRule.interleaved(1), List.of(), silence);
   }
 
   /** Options for trials whose times have this unit, and whose clock is ahead by this time, s. */
   static ReadingOptions options(double secondsPerUnit, double trialUnitS, double offsetS) {
     return new ReadingOptions(
         Optional.empty(), secondsPerUnit, Optional.empty(), Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty(), new TrialOptions(Optional.empty(), Optional.of(trialUnitS), offsetS, Optional.empty()),
+        Optional.empty(), Optional.empty(),
+        new TrialOptions(Optional.empty(), Optional.of(trialUnitS), Optional.of(offsetS), Optional.empty(), Silence.UNSTATED),
         Optional.empty(), Identifiers.NONE);
   }
 

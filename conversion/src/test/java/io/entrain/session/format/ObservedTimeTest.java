@@ -15,6 +15,7 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,10 @@ class ObservedTimeTest {
   /** The rates of the complete session without the trials in these gaps. */
   private double[] without(int[]... gaps) {
     return new KnownRates(complete.samples(), gaps).ratesHz(_ -> true);
+  }
+
+  private static Conversion withoutGaps(RecordingSource source) {
+    return convert(source, KnownRates.settings("cue", 1, Silence.DROP_GAPS));
   }
 
   private Conversion convertNwb(Hdf5Writer writer) {
@@ -108,12 +113,13 @@ class ObservedTimeTest {
     KnownRates truth = KnownRates.of(1, Collections.nCopies(KnownRates.UNITS, GAP).toArray(int[][]::new));
     RecordingSource source = files.read(files.write(nwb(truth.session(0)), "session.nwb"));
 
-    Conversion conversion = convert(source);
+    Conversion conversion = withoutGaps(source);
 
+    assertThat(KnownFiles.answers(() -> convert(source))).containsExactly("--keep-silence", "--drop-silence", "--drop-gaps");
     assertRates(conversion, truth.ratesHz(_ -> true));
     assertThat(conversion.trialChoice().dropped().keySet()).singleElement().asString().contains("no unit fires");
     assertRates(
-        convert(source, KnownRates.settings("cue", 1, true)),
+        convert(source, KnownRates.settings("cue", 1, Silence.KEEP)),
         new KnownRates(truth.samples(), new int[KnownRates.UNITS][2]).ratesHz(_ -> true));
   }
 
@@ -121,7 +127,10 @@ class ObservedTimeTest {
   void shouldFindAndNameUnitsThatDriftInOrOut() {
     KnownRates truth = KnownRates.of(1, new int[][] {NONE, NONE, NONE, NONE, {20, 50}, {-2, 20}});
 
-    Conversion conversion = convertNwb(nwb(truth.session(0)));
+    RecordingSource source = KnownFiles.readAlone(files.write(nwb(truth.session(0)), "session.nwb"), ReadingOptions.DEFAULT);
+    assertThatThrownBy(() -> convert(source)).hasMessageContainingAll("lost-units: 2 units", "--keep-silence", "--drop-silence");
+
+    Conversion conversion = withoutGaps(source);
 
     assertRates(conversion, truth.ratesHz(_ -> true));
     assertThat(Note.texts(conversion.notes())).anyMatch(note -> note.startsWith("lost-units: 2 units") && note.contains(": 4, 5."));
@@ -136,7 +145,7 @@ class ObservedTimeTest {
         IntStream.range(0, samples[0].length).filter(spike -> spike % 30 == 0).mapToLong(spike -> all.samples()[0][spike]).toArray();
     KnownRates truth = new KnownRates(samples, all.gaps());
 
-    assertRates(convertNwb(nwb(truth.session(0))), truth.ratesHz(_ -> true));
+    assertRates(withoutGaps(files.read(files.write(nwb(truth.session(0)), "session.nwb"))), truth.ratesHz(_ -> true));
   }
 
   @Test
@@ -161,12 +170,14 @@ class ObservedTimeTest {
         .toArray(long[][]::new);
     RecordingSource source = files.read(files.write(nwb(new KnownRates(samples, complete.gaps()).session(0)), "session.nwb"));
 
-    double[] ratesHz = KnownRates.ratesHz(convert(source, KnownRates.settings("cue", 1.4, false)));
+    double[] ratesHz = KnownRates.ratesHz(convert(source, KnownRates.settings("cue", 1.4, Silence.DROP_GAPS)));
 
     double lastBinHz = IntStream.range(0, KnownRates.TRIALS).filter(trial -> KnownRates.cueS(trial) - KnownRates.startS(trial) < 0.605)
         .mapToDouble(trial -> 10 * complete.count(0, KnownRates.cueS(trial) + 1.3, 0.1)).average().orElseThrow();
     assertThat(ratesHz[13 * KnownRates.UNITS]).isCloseTo(lastBinHz, within(1e-4));
-    assertThatThrownBy(() -> convert(source, KnownRates.settings("cue", 2, false))).hasMessageContaining("choose --window 0s:1.5s");
+    assertThatThrownBy(() -> convert(source, KnownRates.settings("cue", 2, Silence.DROP_GAPS)))
+        .hasMessageContaining("choose --window 0s:1.5s");
+    assertThatThrownBy(() -> convert(source, KnownRates.settings("cue", 1.4, Silence.UNSTATED))).hasMessageContaining("only-in-trials");
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,10 +76,10 @@ class RealSilenceTest {
     return files.read(files.npz(truth, time -> time, Map.of()), files.trials(trials), ReadingOptions.DEFAULT);
   }
 
-  private static ConversionSettings settings(double toS, double binS, SmoothingKernel kernel, boolean dropSilence) {
+  private static ConversionSettings settings(double toS, double binS, SmoothingKernel kernel, Silence silence) {
     return new ConversionSettings(
         Trials.START, Optional.of(new Window(0, toS)), binS, kernel, Optional.empty(), Optional.empty(), List.of(), FoldRule.interleaved(1),
-        List.of(), false, dropSilence);
+        List.of(), silence);
   }
 
   @ParameterizedTest
@@ -102,10 +103,10 @@ class RealSilenceTest {
     RecordingSource source = read(truth, KnownRates.trials().with("drug", KnownRates.ofTrials(trial -> trial < 20 ? 0 : 1)));
 
     Conversion kept = KnownFiles.convert(source);
-    Conversion dropped = KnownFiles.convert(source, settings(1, 0.1, SmoothingKernel.NONE, true));
+    Conversion dropped = KnownFiles.convert(source, settings(1, 0.1, SmoothingKernel.NONE, Silence.DROP));
 
     KnownFiles.assertRates(kept, new KnownRates(truth.samples(), NO_GAPS).ratesHz(_ -> true));
-    assertThat(Note.texts(kept.notes())).singleElement().asString().startsWith("in-doubt: ").contains("goes with drug", "--drop-silence");
+    assertThat(Note.texts(kept.notes())).singleElement().asString().startsWith("silence: ").contains("goes with drug", "--drop-silence");
     assertThat(dropped.result().neurons().numbers("observed")).containsExactly(0.6, 0.6, 1, 1, 1, 1);
   }
 
@@ -137,7 +138,8 @@ class RealSilenceTest {
     Path spikes = Files.writeString(files.folder().resolve("spikes.csv"), "spike_time,unit,trial\n" + rows);
 
     Conversion conversion = KnownFiles
-        .convert(KnownFiles.readAlone(spikes, ReadingOptions.DEFAULT), settings(1, 0.02, SmoothingKernel.parse("gauss:50ms"), false));
+        .convert(
+            KnownFiles.readAlone(spikes, ReadingOptions.DEFAULT), settings(1, 0.02, SmoothingKernel.parse("gauss:50ms"), Silence.UNSTATED));
 
     assertThat(Arrays.stream(KnownRates.ratesHz(conversion)).boxed()).allSatisfy(hz -> assertThat(hz).isCloseTo(30, within(1.0)));
   }
@@ -150,7 +152,9 @@ class RealSilenceTest {
     Path spikes = Files.writeString(files.folder().resolve("frames.csv"), "spike_time,unit\n" + rows);
 
     double[] ratesHz = KnownRates
-        .ratesHz(KnownFiles.convert(KnownFiles.readAlone(spikes, ReadingOptions.DEFAULT), settings(10, 0.2, SmoothingKernel.NONE, false)));
+        .ratesHz(
+            KnownFiles
+                .convert(KnownFiles.readAlone(spikes, ReadingOptions.DEFAULT), settings(10, 0.2, SmoothingKernel.NONE, Silence.UNSTATED)));
 
     assertThat(Arrays.copyOfRange(ratesHz, 15 * 10, 16 * 10)).containsOnly(new double[] {30}, within(1e-3));
   }

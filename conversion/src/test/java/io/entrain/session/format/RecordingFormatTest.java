@@ -117,7 +117,7 @@ class RecordingFormatTest {
 
   @Test
   void shouldReadCountsOfTrials() {
-    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.05);
+    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.05).withAxes("trial,time,unit");
     assertExpected(convert(FOLDER.resolve("counts.npy"), true, "start_time", options));
   }
 

@@ -17,6 +17,7 @@ import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.reading.TrialOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -266,16 +267,16 @@ class RecordingFormsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"raster.h5, 5, 4", "rates.mat, 3, 4", "python2.npy, 4, 3"})
-  void shouldFindBinnedActivity(String source, int bins, int units) {
-    BinnedRecording recording = (BinnedRecording) read(source, BINS);
+  @CsvSource({"raster.h5, 'time,unit', 5, 4", "rates.mat, 'trial,time,unit', 3, 4", "python2.npy, 'time,unit', 4, 3"})
+  void shouldFindBinnedActivity(String source, String axes, int bins, int units) {
+    BinnedRecording recording = (BinnedRecording) read(source, BINS.withAxes(axes).withValues(Values.RATES));
     assertThat(recording.bins()).isEqualTo(bins);
     assertThat(recording.units().rows()).isEqualTo(units);
   }
 
   @Test
   void shouldReadTruthValuesAsSpikes() {
-    BinnedRecording recording = (BinnedRecording) read("raster.h5", BINS);
+    BinnedRecording recording = (BinnedRecording) read("raster.h5", BINS.withAxes("time,unit"));
     assertThat(recording.counts()).startsWith(1, 0, 0, 0, 0, 1, 0, 0);
   }
 

@@ -9,6 +9,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,9 @@ class SameRatesTest {
 
       Conversion conversion =
           RecordingSource.read(source, Optional.of(trials), KnownRates.options(1, 1, -aheadS), false, ProgressListener.NONE)
-              .convert("test", KnownRates.settings("cue", 1, format == Format.NWB_WITH_INTERVALS), ProgressListener.NONE);
+              .convert(
+                  "test", KnownRates.settings("cue", 1, format == Format.NWB_WITH_INTERVALS ? Silence.KEEP : Silence.DROP_GAPS),
+                  ProgressListener.NONE);
 
       assertThat(KnownRates.ratesHz(conversion)).as("seed %d", seed).containsExactly(truth.ratesHz(_ -> true), within(1e-4));
     }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.session.Note;
+import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.ReadingOptions.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ import us.hebi.matlab.mat.types.Cell;
 import us.hebi.matlab.mat.types.Matrix;
 import us.hebi.matlab.mat.types.Struct;
 
-/** A file that can be read in several ways is read in the only plausible one, or the message lists them with their options. */
+/** A file that can be read in several ways raises a question, whose answers are the options that choose them. */
 class SeveralReadingsTest {
   private final KnownRates truth = KnownRates.complete(1);
   private KnownFiles files;
@@ -45,26 +47,23 @@ class SeveralReadingsTest {
   }
 
   @Test
-  void shouldFindTheAxesOfTrialsThatArePaddedWithNaN() throws IOException {
+  void shouldAskForTheAxesOfTrialsThatArePaddedWithNaN() throws IOException {
     Random random = new Random(1);
     double[] counts =
         IntStream.range(0, 8 * 30 * 60).mapToDouble(i -> i % 60 >= 40 + i / 60 % 30 * 7 % 21 ? Double.NaN : random.nextInt(2)).toArray();
+    Path file = array("8, 30, 60", counts);
+    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.02);
 
-    RecordingSource source = KnownFiles.readAlone(array("8, 30, 60", counts), ReadingOptions.DEFAULT.withBin(0.02));
-
-    assertThat(source.recording().trials().count()).isEqualTo(30);
-    assertThat(Note.texts(source.notes()).getFirst()).contains("--axes unit,trial,time gives 8 units, 30 trials, 1.2 s");
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, options))).hasSize(6).contains("--axes unit,trial,time");
+    assertThat(KnownFiles.readAlone(file, options.withAxes("unit,trial,time")).recording().trials().count()).isEqualTo(30);
   }
 
   @Test
-  void shouldTakeTheOnlyPlausibleOrderOfAxes() throws IOException {
-    double[] counts = IntStream.range(0, 8 * 5000).mapToDouble(i -> i % 100 == 0 ? 1 : 0).toArray();
+  void shouldNotTakeAnOrderOfAxesBecauseItIsPlausible() throws IOException {
+    Path file = array("8, 5000", IntStream.range(0, 8 * 5000).mapToDouble(i -> i % 100 == 0 ? 1 : 0).toArray());
 
-    RecordingSource source = KnownFiles.readAlone(array("8, 5000", counts), ReadingOptions.DEFAULT.withBin(0.001));
-
-    assertThat(source.recording().units().rows()).isEqualTo(8);
-    assertThat(Note.texts(source.notes()).getFirst()).doesNotStartWith("in-doubt: ")
-        .endsWith("--axes unit,time gives 8 units, 1 trial, 5 s, 10 Hz");
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withBin(0.001))))
+        .containsExactly("--axes time,unit", "--axes unit,time", "--axes trial,time", "--axes time,trial");
   }
 
   @Test
@@ -75,8 +74,7 @@ class SeveralReadingsTest {
     }
     Path file = files.matlab(Map.of("spike_times", channels));
 
-    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))
-        .hasMessageContaining("--axes unit,unit gives 6 units, 1 trial, 130 s, 25 Hz");
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))).contains("--axes unit,unit");
     assertThat(KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withAxes("unit,unit")).recording().units().rows())
         .isEqualTo(KnownRates.UNITS);
   }
@@ -93,10 +91,11 @@ class SeveralReadingsTest {
     }
     Path file = files.matlab(Map.of("D", trials));
 
-    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))
-        .hasMessageContaining("choose how to read it: --dataset D/data needs --source-bin");
-    assertThat(KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withDataset("D/data").withBin(0.001)).recording().trials().count())
-        .isEqualTo(112);
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))).contains("--dataset D/data");
+    ReadingOptions options = ReadingOptions.DEFAULT.withDataset("D/data").withBin(0.001).withValues(Values.COUNTS);
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, options)))
+        .containsExactly("--axes trial,unit,time", "--axes unit,time,trial");
+    assertThat(KnownFiles.readAlone(file, options.withAxes("unit,time")).recording().trials().count()).isEqualTo(112);
   }
 
   @Test
@@ -141,11 +140,11 @@ class SeveralReadingsTest {
   }
 
   @Test
-  void shouldListEachUnitOfTimeWithTheRateThatItGives() throws IOException {
+  void shouldOfferEachUnitOfTime() throws IOException {
     Path samples = files.npz(truth, time -> Math.rint(time * RandomSession.HZ), Map.of());
 
-    assertThatThrownBy(() -> KnownFiles.readAlone(samples, ReadingOptions.DEFAULT))
-        .hasMessageContainingAll("--time-unit ms gives 6 units, 1 trial, 2600 s, 1.25 Hz", "--sampling-rate");
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(samples, ReadingOptions.DEFAULT)))
+        .containsExactly("--time-unit s", "--time-unit ms", "--time-unit us", "--sampling-rate HZ");
     assertTrueRates(files.read(samples, files.trials(KnownRates.trials()), ReadingOptions.DEFAULT.withSamplingRate(RandomSession.HZ)));
   }
 
@@ -184,8 +183,10 @@ class SeveralReadingsTest {
       trials.set("data", trial, counts).set("condition", trial, Mat5.newString(trial % 2 == 0 ? "left" : "right"));
     }
 
-    RecordingSource source = KnownFiles.readAlone(files.matlab(Map.of("D", trials)), ReadingOptions.DEFAULT.withBin(0.001));
+    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.001).withAxes("unit,time").withValues(Values.COUNTS);
+    Recording recording = KnownFiles.readAlone(files.matlab(Map.of("D", trials)), options).recording();
 
-    assertThat(Note.texts(source.notes()).getFirst()).contains("gives 4 units, 12 trials, 0.5 s, 10 Hz");
+    assertThat(recording.units().rows()).isEqualTo(4);
+    assertThat(recording.trials().table().texts("condition")).hasSize(12).startsWith("left", "right");
   }
 }

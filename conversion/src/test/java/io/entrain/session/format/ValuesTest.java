@@ -18,6 +18,8 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.ReadingOptions.Values;
+import io.entrain.session.reading.Silence;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -66,19 +68,21 @@ class ValuesTest {
 
   @Test
   void shouldTakeFractionsThatAreCalledCountsAsCounts() throws IOException {
-    RecordingSource source = KnownFiles.readAlone(meanCounts("spike_counts", 1), ReadingOptions.DEFAULT.withBin(0.02));
+    RecordingSource source =
+        KnownFiles.readAlone(meanCounts("spike_counts", 1), ReadingOptions.DEFAULT.withBin(0.02).withAxes("time,unit"));
 
-    assertRates(convert(source, KnownRates.settings(Trials.START, 1, false)), complete.ratesHz(_ -> true));
+    assertRates(convert(source, KnownRates.settings(Trials.START, 1, Silence.UNSTATED)), complete.ratesHz(_ -> true));
   }
 
   @Test
   void shouldRefuseValuesWhoseNameGivesImpossibleRates() throws IOException {
-    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.02);
+    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.02).withAxes("time,unit");
     Path counts = meanCounts("rates", 1);
     assertThatThrownBy(() -> KnownFiles.readAlone(counts, options)).hasMessageContainingAll("low-rates", "it is 25.", "--values counts");
     assertRates(
         convert(
-            KnownFiles.readAlone(counts, options.withValues(ReadingOptions.Values.COUNTS)), KnownRates.settings(Trials.START, 1, false)),
+            KnownFiles.readAlone(counts, options.withValues(ReadingOptions.Values.COUNTS)),
+            KnownRates.settings(Trials.START, 1, Silence.UNSTATED)),
         complete.ratesHz(_ -> true));
 
     Path rates = meanCounts("spike_counts", 10);
@@ -99,7 +103,7 @@ class ValuesTest {
     KnownRates.trials().columns().forEach(column -> trials.set(column, SessionFiles.row(KnownRates.trials().numbers(column))));
     Path file = files.matlab(Map.of("spike_times", spikes, "trials", trials));
 
-    assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT)).hasMessageContaining("--time-unit ms --event-time-unit s");
+    assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT))).contains("--time-unit ms --event-time-unit s");
     assertThatThrownBy(() -> KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withUnit(0.001))).hasMessageContaining("would last 2.0 ms");
     assertRates(convert(KnownFiles.readAlone(file, KnownRates.options(0.001, 1, 0))), complete.ratesHz(_ -> true));
   }
@@ -162,7 +166,8 @@ class ValuesTest {
   void shouldReadASparseMatrix() throws IOException {
     Path file = Files.write(files.folder().resolve("sparse.mat"), sparse());
 
-    BinnedRecording recording = (BinnedRecording) KnownFiles.readAlone(file, ReadingOptions.DEFAULT.withBin(0.1)).recording();
+    ReadingOptions options = ReadingOptions.DEFAULT.withBin(0.1).withAxes("time,unit").withValues(Values.COUNTS);
+    BinnedRecording recording = (BinnedRecording) KnownFiles.readAlone(file, options).recording();
 
     assertThat(recording.counts()).containsExactly(0, 1, 2, 0, 0, 3);
   }

@@ -9,9 +9,10 @@ import io.entrain.session.Trials;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.AttributeJoin;
+import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.AxisNames;
-import io.entrain.session.reading.Doubt;
 import io.entrain.session.reading.Numbering;
+import io.entrain.session.reading.PossibleAxes;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -40,7 +41,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Reads the recording in a file of named arrays. Either there are spike times: a list with a vector for each unit, or the time of each
@@ -89,7 +89,8 @@ public final class ArrayLayout {
     } else if (spikes.isPresent()) {
       recording = spikes(spikes.get());
     } else {
-      recording = table(choice.array().isPresent() ? choice.array().get() : BinnedArrays.choose(file.path(), choice.arrays(), log));
+      NamedArray chosen = choice.array().isPresent() ? choice.array().get() : BinnedArrays.choose(file.path(), choice.arrays());
+      recording = chosen.is(Form.LIST) ? spikes(SpikeArrays.of(chosen, arrays).orElseThrow()) : table(chosen);
     }
     List<NamedArray> own = arrays.stream().filter(array -> !belongsToOther(array, home())).toList();
     recording = IntervalArrays.restrict(recording, own, options.secondsPerUnit(), log);
@@ -268,7 +269,7 @@ public final class ArrayLayout {
     log.use(array.name(), Role.ACTIVITY);
     return elements.stream().anyMatch(element -> element.shape().length == 3)
         ? binned(array).ofConditions(elements)
-        : binned(array).ofTrials(elements);
+        : binned(array).ofMatrices(elements);
   }
 
   /** A table with the time and the unit of each spike for each trial. */
@@ -283,7 +284,7 @@ public final class ArrayLayout {
     Descriptions descriptions = descriptions(array.group());
     AttributeTable trials = descriptions.trials();
     AttributeTable others = descriptions.unnamed(array.group(), tables.size(), Role.TRIAL_COLUMN);
-    Trials known = Trials.of(trials.rows() == others.rows() ? others.with(trials) : others, options.trialUnit());
+    Trials known = Trials.of(Descriptions.joined(others, trials), options.trialUnit());
     return new SpikesOfTrials(times, labels.unitOfSpike(), trialOfSpike).recording(labels.units(), known, false, log);
   }
 
@@ -292,16 +293,14 @@ public final class ArrayLayout {
     Descriptions descriptions = descriptions(array.group());
     boolean numbered = numbers.isPresent() && numbers.get().is(Form.LIST);
     AttributeTable named = descriptions.trials();
-    if (!numbered && named.rows() == 0 && options.axes().isEmpty() && lists.mayBeChannels()) {
-      log.doubt(
-          new Doubt(
-              array.name() + " has many empty cells, so its second axis may be the sorted units of each channel instead of trials",
-              Stream.of("unit,unit", "unit,trial").map(Doubt.Reading::ofAxes).toList(), true));
-    }
-    SpikeLists byUnit = numbered ? lists : lists.withUnitsFirst(named.rows(), options.axes());
+    SpikeLists byUnit = numbered ? lists : withUnitsFirst(array, lists, descriptions, named);
+    // If there are as many trials as units, the fields of a structure describe the units, unless the user names one as a condition.
+    boolean mayDescribeTrials = byUnit.trials() != byUnit.units() || descriptions.fieldLength(array, options.ids()::isCondition) > 0;
+    AttributeTable fields = descriptions.unnamed(array.group(), mayDescribeTrials ? byUnit.trials() : 0, Role.TRIAL_COLUMN);
     AttributeTable described = descriptions.units(byUnit.units(), false);
     AttributeTable units = AreaColumn.added(identified(withOthers(descriptions, array, described)));
-    Trials trials = Trials.of(named.rows() > 0 ? named : descriptions.unnamedTrials(units.rows()), options.trialUnit());
+    AttributeTable known = named.rows() > 0 ? named : descriptions.unnamedTrials(units.rows());
+    Trials trials = Trials.of(fields.columns().isEmpty() ? known : Descriptions.joined(fields, known), options.trialUnit());
     double[] times = byUnit.times();
     TimeScale.of(array, times, arrays, options, log).toSeconds(times, log);
     if (numbered) {
@@ -311,6 +310,26 @@ public final class ArrayLayout {
     }
     return new SpikesOfTrials(times, byUnit.unitOfSpike(), byUnit.trialOfSpike())
         .recording(units, trials.count() == 0 ? new Trials(AttributeTable.ofRows(byUnit.trials())) : trials, false, log);
+  }
+
+  /** A list with one axis has a vector for each unit, unless its name or an option says that they are the trials of one unit. */
+  private SpikeLists withUnitsFirst(NamedArray array, SpikeLists lists, Descriptions descriptions, AttributeTable trials) {
+    if (lists.trials() == 1) {
+      boolean ofTrials = options.axes().map(Axes::of).map(axes -> axes.position(Axes.UNIT) < 0 && axes.position(Axes.TRIAL) >= 0).orElse(
+          Descriptions.isOf(array, AxisNames.TRIAL)
+              || options.trials().separate().isEmpty() && descriptions.fieldLength(array, options.ids()::isCondition) == lists.units());
+      return ofTrials ? lists.transposed() : lists;
+    }
+    int count = descriptions.countTrials(array, trials, options);
+    boolean ofNeo = array.name().contains("segments/spiketrains/");
+    Axes axes =
+        new PossibleAxes(array.name(), new long[] {lists.units(), lists.trials()}, List.of("unit,trial", "trial,unit", "unit,unit"))
+            .keep(each -> !ofNeo || each.position(Axes.TRIAL) == 1).keepLength(Axes.TRIAL, count)
+            .keep(
+                each -> descriptions.rows(AxisNames.UNIT) == (each.position(Axes.TRIAL) == 1 ? lists.units() : lists.trials())
+                    && each.position(Axes.TRIAL) >= 0)
+            .settle(options.axes());
+    return axes.position(Axes.TRIAL) < 0 ? lists.asUnits() : axes.position(Axes.TRIAL) == 0 ? lists.transposed() : lists;
   }
 
   /** Refuses vectors of 0 and 1, which are activity in bins. */

@@ -6,11 +6,12 @@ import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AxisNames;
-import io.entrain.session.reading.Doubt;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.SourceOption;
 import io.entrain.session.storage.NamedArray;
+import io.entrain.session.storage.NamedArray.Form;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -36,11 +37,11 @@ final class BinnedArrays {
 
   /**
    * The only array of numbers with two or three axes; or else the only one that does not describe something, or that is called rates or
-   * counts.
+   * counts. Without such arrays, it is the only list.
    *
    * @throws DataFileException if there is none, or several
    */
-  static NamedArray choose(Path path, List<NamedArray> arrays, ReadingLog log) {
+  static NamedArray choose(Path path, List<NamedArray> arrays) {
     List<NamedArray> tables = arrays.stream().filter(array -> array.isTable() && !IntervalArrays.isOne(array)).toList();
     List<NamedArray> possible = tables.stream().filter(array -> array.rank(Meaning.NO_ACTIVITY) < 0).toList();
     List<NamedArray> likely = possible.stream()
@@ -55,23 +56,20 @@ final class BinnedArrays {
     if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
       throw new DataFileException(path, "has spike times, but not their units", "must have the unit of each spike in spike_clusters");
     }
-    List<Doubt.Reading> readings =
-        (possible.isEmpty() ? arrays.stream().filter(array -> array.is(NamedArray.Form.LIST)) : possible.stream())
-            .map(array -> Doubt.Reading.ofDataset(array.name())).toList();
-    boolean mayBeTrials =
-        possible.size() > 2 && possible.stream().map(array -> array.name().replaceAll("\\d+", "")).distinct().count() == 1;
-    if (!readings.isEmpty() && !mayBeTrials) {
-      log.doubt(
-          new Doubt(
-              possible.isEmpty() ? "no array is named as spike times or binned activity" : "several arrays could be the activity", readings,
-              true));
+    List<NamedArray> candidates = possible.isEmpty() ? arrays.stream().filter(array -> array.is(Form.LIST)).toList() : possible;
+    if (candidates.size() == 1) {
+      return candidates.getFirst();
+    } else if (candidates.isEmpty()) {
+      throw new DataFileException(
+          path, "no spike times or binned activity found",
+          "must have spike_times with spike_clusters, or an array with the axes time and units; the file has "
+              + arrays.stream().map(NamedArray::name).toList());
     }
-    List<String> names = (possible.isEmpty() ? arrays : possible).stream().map(NamedArray::name).toList();
-    throw possible.isEmpty()
-        ? new DataFileException(
-            path, "no spike times or binned activity found",
-            "must have spike_times with spike_clusters, or an array with the axes time and units; the file has " + names)
-        : new DataFileException(
-            path, "several arrays could be the activity", (mayBeTrials ? HOW_TO_SAVE_TRIALS : "") + "choose one with --dataset: " + names);
+    List<String> names = candidates.stream().map(NamedArray::name).toList();
+    boolean mayBeTrials = possible.size() > 2 && names.stream().map(name -> name.replaceAll("\\d+", "")).distinct().count() == 1;
+    String what = "several arrays could be the activity";
+    throw new DataFileException(
+        path, what, (mayBeTrials ? HOW_TO_SAVE_TRIALS : "") + "choose one with --dataset: " + names,
+        mayBeTrials ? null : Question.of(what, "--dataset", names));
   }
 }

@@ -1,123 +1,229 @@
 package io.entrain.session.arrays;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.session.Meaning;
-import io.entrain.session.Misreading.Assumed;
+import io.entrain.config.ConfigException;
 import io.entrain.session.Recording;
 import io.entrain.session.Segments;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.BinnedTable;
-import io.entrain.session.bins.ConditionArrays;
 import io.entrain.session.bins.ImagingTraces;
+import io.entrain.session.bins.StatedValues;
 import io.entrain.session.bins.StoredTimeAxis;
-import io.entrain.session.bins.TimeAxis;
-import io.entrain.session.bins.TrialMatrices;
 import io.entrain.session.reading.AreaColumn;
+import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.BinTimes;
-import io.entrain.session.reading.MissingOption;
+import io.entrain.session.reading.PossibleAxes;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.reading.Role;
 import io.entrain.session.storage.NamedArray;
+import io.entrain.session.storage.NamedArray.Form;
 import io.entrain.session.storage.NumberGrid;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Reads an array of binned activity with what its file says of its axes, times, units and trials. */
+/** Reads an array of binned activity, or a list of them, with what its file says of its axes, times, values, units and trials. */
 record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options, ReadingLog log) {
-  /** The axes of the activity of a single unit. */
-  private static final Set<String> RASTER_AXES = Set.of("trial,time", "time,trial");
   private static final Set<String> HERTZ = Set.of("hz", "spikes/s", "1/s", "sp/s");
   private static final Set<String> SPIKES = Set.of("spikes", "spike", "counts", "count", "spikes/bin");
 
-  /** Reads a list with a matrix for each trial. Other arrays of the same structure describe the trials. */
-  Recording ofTrials(List<NumberGrid> matrices) throws IOException {
-    BinnedTable table = TrialMatrices.join(array.name(), matrices, options, log);
+  /** Reads a list with a matrix for each trial, or for each unit. Other arrays of the same structure describe these. */
+  Recording ofMatrices(List<NumberGrid> matrices) throws IOException {
+    if (matrices.stream().anyMatch(matrix -> matrix.values().length == 0 || matrix.shape().length != 2)) {
+      throw new ConfigException(
+          array.name() + " has trials without activity, or with other dimensions; each must have a matrix of units and times");
+    }
+    boolean sameRows = matrices.stream().mapToInt(NumberGrid::rows).distinct().count() == 1;
+    boolean sameColumns = matrices.stream().mapToInt(NumberGrid::columns).distinct().count() == 1;
+    if (!sameRows && !sameColumns) {
+      throw new ConfigException(array.name() + " has matrices that differ in both dimensions; all trials must have the same units");
+    }
+    long[] shape = {
+      matrices.size(), matrices.stream().mapToInt(NumberGrid::rows).max().orElse(0),
+      matrices.stream().mapToInt(NumberGrid::columns).max().orElse(0)};
+    // Trials may differ in their length, and units in their number of trials.
+    Predicate<Axes> explainsSizes =
+        axes -> sameRows && sameColumns || axes.position(axes.position(Axes.TRIAL) == 0 ? Axes.TIME : Axes.TRIAL) == (sameRows ? 2 : 1);
+    boolean ofGpfa = array.last().equals("spikes") && array.file().names().contains(array.group() + "trialId");
+    ReadingOptions given = options.axes().map(BinnedLayout::withAxisOfList).map(options::withAxes).orElse(options);
     AttributeTable named = descriptions.trials();
-    AttributeTable others = descriptions.unnamed(array.group(), matrices.size(), Role.TRIAL_COLUMN);
-    AttributeTable trials = named.rows() == matrices.size() ? others.with(named) : others;
-    return recording(table, trials, Segments.from(0), options.withAxes("trial,time,unit"));
+    Axes axes =
+        new PossibleAxes(array.name(), shape, List.of("trial,unit,time", "trial,time,unit", "unit,trial,time", "unit,time,trial"))
+            .keepNamed(array.file().dimensions(array.name()), given, log).keep(explainsSizes)
+            .keepLength(Axes.TRIAL, descriptions.countTrials(array, named, options))
+            .keepLength(Axes.UNIT, descriptions.rows(AxisNames.UNIT)).keep(each -> !ofGpfa || each.equals(Axes.of("trial,unit,time")))
+            .settle(given.axes());
+    if (!explainsSizes.test(axes)) {
+      throw new ConfigException("--axes " + axes + ": the matrices of " + array.name() + " differ in length along another axis");
+    }
+    BinnedTable table = BinnedTable.stacked(array.name(), sameColumns ? matrices : matrices.stream().map(NumberGrid::transposed).toList());
+    List<String> order = axes.order();
+    boolean ofTrials = axes.position(Axes.TRIAL) == 0;
+    AttributeTable fields = descriptions.unnamed(array.group(), matrices.size(), ofTrials ? Role.TRIAL_COLUMN : Role.UNIT_COLUMN);
+    Recording recording = recording(
+        table, sameColumns ? axes : new Axes(List.of(order.get(0), order.get(2), order.get(1))),
+        ofTrials ? Descriptions.joined(fields, named) : named, Optional.empty());
+    return ofTrials ? recording : recording.withUnits(AreaColumn.added(recording.units().with(fields.without("id"))));
+  }
+
+  /** The user may name only the axes of the matrices. The list then has the third one. */
+  private static String withAxisOfList(String given) {
+    List<String> order = Axes.of(given).order();
+    return order.size() != 2 ? given : (order.contains(Axes.UNIT) ? Axes.TRIAL : Axes.UNIT) + "," + given;
   }
 
   /** Reads a list with an array of three axes for each condition. Other arrays of the same length describe the conditions. */
   Recording ofConditions(List<NumberGrid> arrays) throws IOException {
-    ConditionArrays joined = ConditionArrays.join(array.name(), arrays, options, log);
-    double[] numbers = IntStream.rangeClosed(1, arrays.size()).asDoubleStream().toArray();
-    AttributeTable conditions = AttributeTable.ofRows(arrays.size()).with("condition", numbers)
-        .with(descriptions.unnamed(array.group(), arrays.size(), Role.TRIAL_COLUMN));
-    AttributeTable trials = conditions.select(joined.conditionOfTrial());
+    if (arrays.stream().anyMatch(each -> each.shape().length > 3)) {
+      throw new ConfigException(
+          array.name() + " has arrays with more than three axes; save one with trials, time and units for each condition");
+    }
+    List<long[]> shapes = arrays.stream().filter(each -> each.values().length > 0).map(BinnedLayout::withThreeAxes).toList();
+    Predicate<Axes> hasSameUnits = axes -> shapes.stream().mapToInt(shape -> axes.length(Axes.UNIT, shape)).distinct().count() == 1;
     AttributeTable named = descriptions.trials();
+    int count = options.trials().separate().map(Trials::count).orElse(named.rows());
+    Axes axes = PossibleAxes.ofBins(array.name(), shapes.getFirst()).keep(hasSameUnits)
+        .keep(each -> shapes.stream().mapToInt(shape -> each.length(Axes.TRIAL, shape)).sum() == count)
+        .keepLength(Axes.UNIT, descriptions.rows(AxisNames.UNIT)).settle(options.axes());
+    if (!hasSameUnits.test(axes)) {
+      throw new ConfigException("--axes " + axes + ": " + array.name() + " would have arrays with different numbers of units");
+    }
+    List<NumberGrid> trials = new ArrayList<>();
+    IntStream.Builder conditionOfTrial = IntStream.builder();
+    for (int condition = 0; condition < arrays.size(); condition++) {
+      BinnedTable own = new BinnedTable(array.name(), withThreeAxes(arrays.get(condition)), arrays.get(condition).values());
+      for (int trial = 0; own.values().length > 0 && trial < axes.length(Axes.TRIAL, own.shape()); trial++) {
+        trials.add(own.trial(axes, trial));
+        conditionOfTrial.add(condition);
+      }
+    }
+    log.note(array.name() + " has an array for each condition; the column condition of the trials numbers them from 1");
+    AttributeTable conditions =
+        AttributeTable.ofRows(arrays.size()).with("condition", IntStream.rangeClosed(1, arrays.size()).asDoubleStream().toArray())
+            .with(descriptions.unnamed(array.group(), arrays.size(), Role.TRIAL_COLUMN));
     return recording(
-        joined.table(), named.rows() == trials.rows() ? trials.with(named) : trials, Segments.from(0), options.withAxes("trial,time,unit"));
+        BinnedTable.stacked(array.name(), trials), Axes.of("trial,time,unit"),
+        Descriptions.joined(conditions.select(conditionOfTrial.build().toArray()), named), Optional.empty());
+  }
+
+  /** MATLAB leaves out a last axis of length 1. */
+  private static long[] withThreeAxes(NumberGrid array) {
+    long[] shape = {1, 1, 1};
+    System.arraycopy(array.shape(), 0, shape, 0, array.shape().length);
+    return shape;
   }
 
   /** Reads an array with two or three axes. {@code arrays}: all of the file. */
   Recording ofTable(double[] values, List<NamedArray> arrays) throws IOException {
-    if (options.values().isEmpty() && ImagingTraces.isFluorescence(array)
-        && array.file().unit(array.name()).filter(unit -> HERTZ.contains(unit.toLowerCase(Locale.ROOT))).isEmpty()) {
+    if (options.values().isEmpty() && ImagingTraces.isFluorescence(array) && unit().filter(HERTZ::contains).isEmpty()) {
       throw ImagingTraces.refusal(array.name());
     }
-    if (array.shape().length == 2 && options.axes().filter(RASTER_AXES::contains).isPresent()) {
-      BinnedTable raster = new BinnedTable(array.name(), new long[] {array.shape()[0], array.shape()[1], 1}, values);
-      return recording(raster, descriptions.trials(), Segments.from(0), options.withAxes(options.axes().get() + ",unit"));
-    }
-    BinnedTable table = new BinnedTable(array.name(), array.shape(), values);
-    ReadingOptions named = TimeAxis.named(array.file().dimensions(array.name()), options, log);
-    int trials = descriptions.rows(AxisNames.TRIAL);
-    Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, TimeAxis.positions(table, named)[1], arrays)
-        .filter(time -> array.shape().length == 2 || time.axis() != 0 || time.array().length() != trials);
-    int bins = stored.map(time -> Math.toIntExact(array.shape()[time.axis()])).orElse(0);
-    ReadingOptions known =
-        TimeAxis.of(table, Map.of("trial", trials, "time", bins, "unit", descriptions.rows(AxisNames.UNIT)), named, log);
-    int axis = TimeAxis.positions(table, known)[1];
+    Optional<StoredTimeAxis> stored = StoredTimeAxis.find(array, arrays);
+    stored.ifPresent(time -> log.use(time.array().name(), Role.BIN_TIMES));
+    AttributeTable trials = descriptions.trials();
+    Axes axes = axes(stored, options.trials().separate().orElseGet(() -> Trials.of(trials, options.trialUnit())));
+    int bins = axes.length(Axes.TIME, array.shape());
     Optional<BinTimes> times = Optional.empty();
-    if (stored.isPresent() && stored.get().axis() == axis) {
-      double originS = pynapple.isPresent() ? pynapple.get().timeSupport()[0][0] : 0;
-      times = stored.get().read(Math.toIntExact(array.shape()[axis]), originS, known, log);
+    if (stored.isPresent() && stored.get().fits(bins)) {
+      times = stored.get().read(bins, pynapple.isPresent() ? pynapple.get().timeSupport()[0][0] : 0, options, log);
+    } else {
+      stored.ifPresent(time -> log.leaveOut(time.array().name(), "it does not have a time for each of the " + bins + " bins"));
     }
-    if (times.isEmpty() && known.binWidthS().isEmpty() && known.samplingHz().isEmpty()) {
-      refuseWithStoredWidth(arrays);
+    try {
+      return recording(new BinnedTable(array.name(), array.shape(), values), axes, trials, times);
+    } catch (ConfigException e) {
+      throw times.isEmpty() && options.binWidthS().isEmpty() && options.samplingHz().isEmpty() ? withStoredWidth(e, arrays) : e;
     }
-    return recording(
-        table, descriptions.trials(), times.map(BinTimes::segments).orElse(Segments.from(0)),
-        times.map(found -> known.withBin(found.binWidthS())).orElse(known));
+  }
+
+  private Axes axes(Optional<StoredTimeAxis> stored, Trials trials) throws IOException {
+    long[] shape = array.shape();
+    boolean isSeries = pynapple.isPresent() || stored.filter(time -> time.isOfSeries(array)).isPresent();
+    double storedSpanS = stored.isPresent() ? stored.get().spanS(options) : Double.NaN;
+    return PossibleAxes.ofBins(array.name(), shape).keepNamed(array.file().dimensions(array.name()), options, log)
+        .keep(axes -> !isSeries || axes.position(Axes.TIME) == 0 && axes.position(Axes.UNIT) > 0)
+        .keepLength(Axes.UNIT, descriptions.rows(AxisNames.UNIT))
+        .keep(
+            axes -> trials.count() == 0 || axes.length(Axes.TRIAL, shape) == trials.count()
+                || axes.length(Axes.TRIAL, shape) == 1 && mayContain(trials, axes.length(Axes.TIME, shape), storedSpanS))
+        .keep(axes -> stored.filter(time -> time.fits(axes.length(Axes.TIME, shape))).isPresent()).settle(options.axes());
+  }
+
+  /** Whether so many consecutive bins last at least half as long as the trials are spread. The last trials may lie beyond them. */
+  private boolean mayContain(Trials trials, int bins, double storedSpanS) {
+    DoubleSummaryStatistics eventsS = Stream.of(options.ids().alignment(), Trials.START).filter(trials.table()::has).limit(1)
+        .flatMapToDouble(column -> Arrays.stream(trials.event(column))).filter(Double::isFinite).summaryStatistics();
+    double durationS =
+        options.binWidthS().or(() -> options.samplingHz().map(hz -> 1 / hz)).map(widthS -> bins * widthS).orElse(storedSpanS);
+    boolean tooShort = 2 * durationS < eventsS.getMax() - eventsS.getMin() && !(storedSpanS > durationS);
+    return eventsS.getCount() > 0 && !tooShort;
   }
 
   /** Names a scalar such as {@code bin_size}. It is not used unasked: it has no unit, and may be the width of another analysis. */
-  private void refuseWithStoredWidth(List<NamedArray> arrays) throws IOException {
+  private ConfigException withStoredWidth(ConfigException refusal, List<NamedArray> arrays) throws IOException {
     for (NamedArray other : arrays) {
-      if (other.is(NamedArray.Form.NUMBERS) && other.length() == 1 && other.last().matches("(?i)bin_?(size|width).*")) {
-        throw MissingOption.refusal(
-            "--source-bin", "10ms", "%s does not say how long its bins are; the file has %s = %s, which may be their length"
-                .formatted(array.name(), other.name(), AttributeTable.cell(other.numbers()[0])));
+      if (other.is(Form.NUMBERS) && other.length() == 1 && other.last().matches("(?i)bin_?(size|width).*")) {
+        return new ConfigException(
+            "%s; the file has %s = %s, which may be the length of a bin"
+                .formatted(refusal.getMessage(), other.name(), AttributeTable.cell(other.numbers()[0])),
+            refusal);
       }
     }
+    return refusal;
   }
 
-  private Recording recording(BinnedTable table, AttributeTable trials, Segments segments, ReadingOptions known) throws IOException {
-    AttributeTable described = AreaColumn.added(descriptions.units(table.units(known), false));
+  private Recording recording(BinnedTable table, Axes axes, AttributeTable trials, Optional<BinTimes> times) throws IOException {
+    AttributeTable described = AreaColumn.added(descriptions.units(axes.length(Axes.UNIT, table.shape()), false));
     AttributeTable units = pynapple.isPresent() ? pynapple.get().named(described, log) : described;
-    return table.recording(units, Trials.of(trials, options.trialUnit()), segments, withValues(known), log);
+    ReadingOptions known = withValues(table.values()).withAxes(axes.toString());
+    if (times.isEmpty() && known.values().equals(Optional.of(Values.DECONVOLVED))) {
+      known.binWidthS().ifPresent(frameS -> requireExactFrames(frameS, axes.length(Axes.TIME, table.shape())));
+    }
+    return table.recording(
+        units, Trials.of(trials, options.trialUnit()), times.map(BinTimes::segments).orElse(Segments.from(0)),
+        times.map(found -> known.withBin(found.binWidthS())).orElse(known), log);
   }
 
-  /** The options with what the unit or the name of the array says of its values. */
-  private ReadingOptions withValues(ReadingOptions known) throws IOException {
-    Optional<String> unit = array.file().unit(array.name()).map(text -> text.toLowerCase(Locale.ROOT));
-    if (unit.filter(SPIKES::contains).isPresent()) {
-      return known.withStatedValues(Values.COUNTS, log);
-    } else if (unit.filter(HERTZ::contains).isEmpty() && ImagingTraces.isDeconvolved(array.name(), array.file().names())) {
-      return known.withStatedValues(Values.DECONVOLVED, log);
+  /** Frames of 33 ms are probably those of 30 Hz, and the difference adds up. */
+  private static void requireExactFrames(double frameS, int frames) {
+    double hz = Math.rint(1 / frameS);
+    double driftS = Math.abs(frameS - 1 / hz) * frames;
+    if (Math.rint(1000 / hz) / 1000 == frameS && driftS > frameS) {
+      throw new ConfigException(
+          String.format(
+              Locale.ROOT,
+              "--source-bin %.0fms: if this stands for %.0f Hz, it misplaces the last frame by %.2f s; give --sampling-rate %2$.0f in its "
+                  + "place, or --sampling-rate %.6f if the length is exact",
+              1000 * frameS, hz, driftS, 1 / frameS));
     }
-    ReadingOptions named =
-        BinnedTable.withNamedValues(array.name(), unit.map(HERTZ::contains).orElse(array.rank(Meaning.RATES) >= 0), known, log);
-    unit.ifPresent(_ -> log.assume(Assumed.NOTHING));
-    return named;
+  }
+
+  private Optional<String> unit() {
+    return array.file().unit(array.name()).map(text -> text.toLowerCase(Locale.ROOT));
+  }
+
+  /** The options with what the unit, the name or the format of the array says of its values. */
+  private ReadingOptions withValues(double[] values) throws IOException {
+    if (unit().filter(SPIKES::contains).isPresent()) {
+      return options.withStatedValues(Values.COUNTS, log);
+    } else if (unit().filter(HERTZ::contains).isPresent()) {
+      return options.withStatedValues(Values.RATES, log);
+    } else if (ImagingTraces.isDeconvolved(array.name(), array.file().names())) {
+      return options.withStatedValues(Values.DECONVOLVED, log);
+    }
+    return pynapple.isPresent()
+        ? StatedValues.ofWholeNumbers(values, options, log)
+        : StatedValues.ofName(array.name(), values, options, log);
   }
 }

@@ -9,6 +9,7 @@ import io.entrain.session.Trials;
 import io.entrain.session.reading.AttributeJoin;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import io.entrain.session.storage.AxisOrder;
 import io.entrain.session.storage.NamedArray;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -78,6 +80,29 @@ public final class Descriptions {
     return arrays.stream()
         .filter(array -> !log.knows(array.name()) && isOf(array, subject) && (array.isVector() || array.is(Form.LIST)))
         .mapToInt(array -> (int) Math.min(MAX_ROWS, array.length())).max().orElse(0);
+  }
+
+  /**
+   * The number of trials that the activity must have; 0 if it is not known. An array beside the activity tells it if it has the beginnings
+   * of the trials, or if the user names it as an event or a condition.
+   *
+   * @param named the trials that the file describes
+   */
+  int countTrials(NamedArray activity, AttributeTable named, ReadingOptions options) {
+    Predicate<String> isOfTrials =
+        name -> options.ids().isCondition(name) || name.equals(options.ids().alignment()) || Meaning.BEGINNING_OF_TRIAL.fits(name);
+    return options.trials().separate().map(Trials::count).orElse(named.rows() > 0 ? named.rows() : fieldLength(activity, isOfTrials));
+  }
+
+  /** The length of an array with such a name beside the activity; 0 if there is none. */
+  int fieldLength(NamedArray activity, Predicate<String> isNamed) {
+    return arrays.stream().filter(array -> free(array) && array.group().equals(activity.group()) && isNamed.test(array.last()))
+        .mapToInt(array -> (int) Math.min(MAX_ROWS, array.length())).findFirst().orElse(0);
+  }
+
+  /** The fields of a structure with the columns that are named as those of trials, if these have as many rows. */
+  static AttributeTable joined(AttributeTable fields, AttributeTable named) {
+    return named.rows() == fields.rows() ? fields.with(named) : fields;
   }
 
   /**

@@ -6,6 +6,7 @@ import io.entrain.session.Meaning;
 import io.entrain.session.Spelling;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AxisNames;
+import io.entrain.session.reading.Question;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeLabels;
 import io.entrain.session.spikes.SpikeRanges;
@@ -50,8 +51,9 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
     List<SpikeArrays> all = all(arrays);
     List<String> sessions = all.stream().map(SpikeArrays::session).distinct().toList();
     if (sessions.size() > 1) {
-      throw new DataFileException(
-          path, "contains several recordings", "choose one with --dataset: " + all.stream().map(SpikeArrays::choice).distinct().toList());
+      List<String> choices = all.stream().map(SpikeArrays::choice).distinct().toList();
+      String what = "contains several recordings";
+      throw new DataFileException(path, what, "choose one with --dataset: " + choices, Question.of(what, "--dataset", choices));
     }
     return all.stream().min(Comparator.comparingInt(spikes -> spikes.times.rank(Meaning.SPIKE_TIME)));
   }

@@ -5,10 +5,10 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
-import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.reading.ColumnNames;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,16 +40,12 @@ public record LongTable(
   private static final double MIN_COARSE_STEP_S = 0.0099;
   /** A grid that is filled to this share is coarse in any unit of time. */
   private static final double MIN_COARSE_FILL = 0.25;
-  /** It contradicts spikes if none of so many expected repeats is found, on a grid that is filled to this share. */
-  private static final double MIN_EXPECTED_REPEATS = 15;
-  private static final double MIN_FILL = 0.02;
   /** No measure of spikes is 0 in so many rows. */
   private static final double MIN_ZEROS = 0.2;
   /** If zeros are omitted, this share of the rows has a single spike: on a coarse grid, and on a fine one. */
   private static final double MIN_SINGLE_SPIKES = 0.2;
   private static final double MIN_SINGLE_SPIKES_IF_FINE = 0.75;
   private static final String SPARSE = "few points of the grid of times have a row";
-  private static final int MAX_LISTED = 8;
   private static final List<Meaning> ACTIVITY = List.of(Meaning.COUNTS, Meaning.RATES, Meaning.DECONVOLVED, Meaning.ACTIVITY);
 
   /** Whether a column or an array is called as binned activity is. */
@@ -114,11 +109,9 @@ public record LongTable(
       return Optional.of(new UnitBins(file, scaled, key, stepS).read(values, numbers.apply(values), time, options, log));
     }
     boolean doubtful = coarse && !unexplained.isEmpty() && occupancy.pairs() >= Occupancy.MIN_PAIRS;
-    if (doubtful && occupancy.fill() >= MIN_FILL && occupancy.expectedRepeats() >= MIN_EXPECTED_REPEATS) {
-      throw new ConfigException(gridWithoutRepeats() + "; choose how to read it: " + readings(unexplained));
-    }
-    if (doubtful && named.isEmpty()) {
-      log.note(Note.doubt(gridWithoutRepeats() + ". Each row is read as a spike; " + readings(unexplained)));
+    if (doubtful) {
+      throw question(
+          "the times lie on a grid, and no unit has one of them twice, so the rows may be bins whose zeros are omitted", unexplained);
     }
     return asSpikes(candidates, false, SPARSE, options, log);
   }
@@ -132,19 +125,17 @@ public record LongTable(
       List<String> candidates, boolean contradicted, String obstacle, ReadingOptions options, ReadingLog log) {
     List<String> named = candidates.stream().filter(LongTable::isCalledActivity).toList();
     String column = (named.isEmpty() ? candidates : named).getFirst();
-    String remedy = "If each row is a spike, say so with " + option(time);
     List<SourceOption> ignored = SourceOption.ofBins(options);
-    if (contradicted || named.stream().anyMatch(this::hasZeros)) {
-      throw new ConfigException("each row seems to be a bin, with its activity in %s, but %s. %s".formatted(column, obstacle, remedy));
+    if (contradicted || !named.isEmpty() && ignored.isEmpty()) {
+      throw Question.refusal(
+          "each row seems to be a bin, with its activity in %s, but %s. If each row is a spike, say so with %s"
+              .formatted(column, obstacle, option(time)),
+          "--dataset", contradicted ? List.of(rows.group() + time) : List.of(rows.group() + time, rows.group() + column));
     } else if (!ignored.isEmpty()) {
       ignored.forEach(option -> log.contradict(option, "spike times"));
       throw new ConfigException(
           "%s: applies to binned activity, but %s. If each row is a bin, give %s. If it is a spike, leave the option out"
               .formatted(ignored.getFirst().flag(), obstacle, option(column)));
-    } else if (!named.isEmpty()) {
-      log.note(
-          Note.doubt(
-              "each row is read as a spike, and not as a bin with the activity %s, because %s. %s".formatted(column, obstacle, remedy)));
     }
     return Optional.empty();
   }
@@ -199,13 +190,9 @@ public record LongTable(
     List<String> best = Stream.concat(stated, ACTIVITY.stream()).map(meaning -> meaning.all(candidates)).filter(found -> !found.isEmpty())
         .findFirst().orElse(candidates);
     if (best.size() > 1) {
-      throw new ConfigException("each row is a bin, but several columns could have its activity; choose one: " + options(best));
+      throw question("several columns could have the activity of bins", best);
     }
     return best.getFirst();
-  }
-
-  private String gridWithoutRepeats() {
-    return "the times lie on a grid, and no unit has one of them twice, so the rows may be bins whose zeros are omitted";
   }
 
   private String repetition(int row) {
@@ -214,12 +201,10 @@ public record LongTable(
         .formatted(rows.unit().name(), SafeText.quoted(rows.unit().value(row)), time, AttributeTable.cell(rows.timesS()[row]), trial);
   }
 
-  private String readings(List<String> columns) {
-    return options(columns) + " takes the activity of bins from that column; " + option(time) + " says that each row is a spike";
-  }
-
-  private String options(List<String> columns) {
-    return columns.stream().limit(MAX_LISTED).map(this::option).collect(Collectors.joining(" or "));
+  private ConfigException question(String finding, List<String> columns) {
+    return Question.refusal(
+        finding + "; name the column of the activity with --dataset, or that of the times if each row is a spike", "--dataset",
+        Stream.concat(columns.stream(), Stream.of(time)).map(column -> rows.group() + column).toList());
   }
 
   private String option(String column) {

@@ -73,9 +73,4 @@ record Occupancy(int cells, int pairs, int adjacent, int alike, int repeatedRow)
   boolean isComplete() {
     return pairs >= MIN_PAIRS && fill() >= MIN_COMPLETE && alike >= MIN_ALIKE * adjacent;
   }
-
-  /** About how many cells would have two rows if the rows were spikes of a Poisson process. */
-  double expectedRepeats() {
-    return cells * fill() / 2;
-  }
 }

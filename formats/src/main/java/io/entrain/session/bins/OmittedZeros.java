@@ -1,7 +1,7 @@
 package io.entrain.session.bins;
 
-import io.entrain.session.Note;
 import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.Silence;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
@@ -15,12 +15,12 @@ final class OmittedZeros {
   private OmittedZeros() {}
 
   /**
-   * Replaces NaN by 0, except at the ends of a trial if no unit has a row there for too long.
+   * Replaces NaN by 0. If no unit has a row for too long at an end of a trial, the user says whether that time was observed.
    *
    * @param values {@code [(trial * bins + bin) * units + unit]}; modified
    * @param hasRow the values that the table has, some of which may be NaN
    */
-  static void fill(double[] values, BitSet hasRow, int bins, int units, ReadingLog log) {
+  static void fill(double[] values, BitSet hasRow, int bins, int units, Silence silence, ReadingLog log) {
     int trials = values.length / bins / units;
     int[] begins = new int[trials];
     int[] ends = new int[trials];
@@ -41,7 +41,7 @@ final class OmittedZeros {
     }
     boolean unequal = IntStream.range(0, trials).filter(trial -> ends[trial] > 0)
         .anyMatch(trial -> Math.max(expectedBefore[begins[trial]], expectedBefore[bins] - expectedBefore[ends[trial]]) >= MIN_MISSING_ROWS);
-    double minMissing = unequal ? MIN_MISSING_ROWS_IF_UNEQUAL : MIN_MISSING_ROWS;
+    double minMissing = silence == Silence.KEEP ? Double.POSITIVE_INFINITY : unequal ? MIN_MISSING_ROWS_IF_UNEQUAL : MIN_MISSING_ROWS;
     int shortened = 0;
     for (int trial = 0; trial < trials; trial++) {
       int begin = expectedBefore[begins[trial]] < minMissing ? 0 : begins[trial];
@@ -53,10 +53,7 @@ final class OmittedZeros {
     }
     log.note("no value is 0, so a bin without a row counts as 0; to mark it as not observed, give it a row with an empty value");
     if (shortened > 0) {
-      log.note(
-          Note.doubt(
-              "in " + shortened + " trials, no unit has a row for a long time at the beginning or the end, which counts as not "
-                  + "observed. If this silence is real, add the rows with 0"));
+      silence.requireStated("in " + shortened + " trials, no unit has a row for a long time at the beginning or the end");
     }
   }
 }

@@ -7,7 +7,8 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Segments;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.BinTimes;
-import io.entrain.session.reading.MissingOption;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import java.nio.file.Path;
@@ -162,8 +163,10 @@ final class RowBins {
 
   /** {@code name}: of the activity. {@code time}: the name of the column with the times. */
   BinnedRecording recording(String name, double[] values, AttributeTable units, String time, ReadingOptions options, ReadingLog log) {
-    if (axis.binWidthS() == 1 && options.binWidthS().isEmpty()) {
-      throw MissingOption.refusal("--source-bin", "10ms or 1s", time + " has steps of 1, which may be numbers of bins or seconds");
+    if (axis.binWidthS() == 1 && options.binWidthS().isEmpty() && options.values().isPresent()) {
+      throw Question.refusal(
+          "--source-bin: must be given, such as 10ms or 1s, because " + time + " has steps of 1, which may be numbers of bins or seconds",
+          List.of(Answer.open("--source-bin", "WIDTH", Question.sizes(units.rows(), parts()) + ", " + bins + " bins")));
     }
     options.axes().ifPresent(_ -> log.note("--axes has no effect: the columns of the table name the units and the times"));
     BinTimes given = options.binWidthS().map(widthS -> axis.withWidth(widthS, bins, time, log)).orElse(axis);

@@ -3,20 +3,20 @@ package io.entrain.session.bins;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
-import io.entrain.parallel.Lazy;
 import io.entrain.session.Meaning;
-import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
+import io.entrain.session.reading.Silence;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLabels;
-import io.entrain.session.spikes.TrialSpans;
 import io.entrain.session.spikes.UnitLabels;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +24,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,7 +39,7 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     UnitLabels labels = rows.units(ids, options.ids(), log);
     AttributeTable units = AreaColumn.added(rows.describe(labels, ids, log));
     if (options.ids().unit().isEmpty() && !options.ids().deniesSessions()) {
-      checkPeriods(ids, options.ids(), log);
+      checkPeriods(ids, options.ids());
     }
     int count = rows.timesS().length;
     Occupancy occupancy = key.occupancy();
@@ -68,10 +67,13 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
       activity[at] = values.applyAsDouble(row);
     }
     if (!hasZeros && hasRow.stream().anyMatch(at -> Double.isNaN(activity[at]))) {
-      log.note(Note.doubt(name + " is never 0, and its empty cells count as not observed. If they mean 0, fill them in"));
+      options.trials().silence().requireStated(name + " is never 0, so its empty cells may mean 0");
+      if (options.trials().silence() == Silence.KEEP) {
+        hasRow.stream().filter(at -> Double.isNaN(activity[at])).forEach(at -> activity[at] = 0);
+      }
     }
     if (omitsZeros) {
-      OmittedZeros.fill(activity, hasRow, bins.bins(), units.rows(), log);
+      OmittedZeros.fill(activity, hasRow, bins.bins(), units.rows(), options.trials().silence(), log);
     }
     return bins.recording(name, activity, units, time, withKind(name, activity, options, log), log);
   }
@@ -84,7 +86,7 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     boolean deconvolved = Meaning.DECONVOLVED.fits(name) && Arrays.stream(activity).anyMatch(value -> value % 1 > 0);
     return deconvolved
         ? options.withValues(Values.DECONVOLVED)
-        : BinnedTable.withNamedValues(name, Meaning.RATES.occursIn(name), options, log);
+        : StatedValues.ofName(name, activity, options, log);
   }
 
   /** Assigns each further column that the rows need to the units, to the trials, or to both. */
@@ -97,11 +99,10 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
       if (session || RowKey.isOfTrials(column, given)) {
         trial.addFirst(column);
       } else if (!ofUnits || !given.unit().isEmpty()) {
-        throw new ConfigException(
-            "each row is a bin, but the same %s has the same time with several values of %s; choose how to read it: %s numbers the units "
-                .formatted(rows.unit().name(), column.name(), option("--unit-id", column, unit))
-                + "anew for each; %s does so for the trials; %s for both"
-                    .formatted(option("--trial-id", column, trial), option("--session-id", column, List.of())));
+        throw Question.refusal(
+            ("each row is a bin, but the same %s has the same time with several values of %s; say whether that column numbers the units "
+                + "anew (--unit-id), the trials (--trial-id), or both (--session-id)").formatted(rows.unit().name(), column.name()),
+            List.of(answer("--unit-id", column, unit), answer("--trial-id", column, trial), answer("--session-id", column, List.of())));
       }
       if (given.unit().isEmpty() && (session || !trial.contains(column))) {
         unit.addFirst(column);
@@ -110,27 +111,21 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     return given.withUnit(SpikeIds.names(unit)).withTrial(SpikeIds.names(trial));
   }
 
-  private static String option(String flag, SpikeLabels added, List<SpikeLabels> parts) {
-    return flag + " " + SafeText.shellWord(String.join(",", SpikeIds.names(RowKey.joined(List.of(added), parts))));
+  private static Answer answer(String flag, SpikeLabels added, List<SpikeLabels> parts) {
+    return SpikeIds.answer(flag, RowKey.joined(List.of(added), parts));
   }
 
-  /** Units may be numbered anew in each period, although the numbers of the trials or the times go on. Asks if its name suggests that. */
-  private void checkPeriods(SpikeIds ids, Identifiers given, ReadingLog log) {
+  /** Units may be numbered anew in each period, although the numbers of the trials or the times go on. */
+  private void checkPeriods(SpikeIds ids, Identifiers given) {
     SpikeLabels units = rows.combine(ids.unitParts());
-    Supplier<double[]> order = new Lazy<>(() -> rows.trial().map(SpikeLabels::numbers).orElse(rows.timesS()));
     for (SpikeLabels column : rows.columns()) {
-      if (column.values().size() > MAX_PERIODS || column == rows.trial().orElse(null) || given.isCondition(column.name())
-          || units.determines(column)) {
-        continue;
-      }
-      String doubt =
-          "the same %s occurs with several values of %s, and may be one unit or several".formatted(rows.unit().name(), column.name());
-      String readings = "--unit-id %s keeps the units; %s numbers them anew for each"
-          .formatted(SafeText.shellWord(units.name()), option("--session-id", column, List.of()));
-      if (column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING)) {
-        throw new ConfigException(doubt + "; choose how to read it: " + readings);
-      } else if (TrialSpans.of(order.get(), column).areDisjoint()) {
-        log.note(Note.doubt(doubt + ". It is read as one; " + readings));
+      if (column.values().size() <= MAX_PERIODS && column != rows.trial().orElse(null) && !given.isCondition(column.name())
+          && !Meaning.BIN.fits(column.name()) && !units.determines(column)
+          && (column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING) || ids.labelsPeriods(column))) {
+        throw Question.refusal(
+            "the same %s occurs with several values of %s, and may be one unit or several; say which with --unit-id or --session-id"
+                .formatted(rows.unit().name(), column.name()),
+            List.of(SpikeIds.answer("--unit-id", ids.unitParts()), answer("--session-id", column, List.of())));
       }
     }
   }

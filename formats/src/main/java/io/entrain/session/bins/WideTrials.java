@@ -1,13 +1,13 @@
 package io.entrain.session.bins;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
-import io.entrain.files.SafeText;
 import io.entrain.session.Recording;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.spikes.LabelledSpikes;
+import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLabels;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -57,10 +57,10 @@ public record WideTrials(Path file, LabelledSpikes rows, String time) {
     if (key.occupancy().fill() < Occupancy.MIN_COMPLETE || mayOmitZeros) {
       throw unequalSteps();
     } else if (unknown.isPresent()) {
-      throw new ConfigException(
-          "the same time occurs with several values of %s; choose how to read it: --unit-id %s if they are units, or --trial-id %s if "
-              .formatted(unknown.get().name(), SafeText.shellWord(unknown.get().name()), SafeText.shellWord(rows.combine(parts).name()))
-              + "they are trials");
+      throw Question.refusal(
+          "the same time occurs with several values of " + unknown.get().name()
+              + "; say with --unit-id that they are units, or with --trial-id that they are trials",
+          List.of(SpikeIds.answer("--unit-id", List.of(unknown.get())), SpikeIds.answer("--trial-id", parts)));
     } else if (!key.occupancy().isUnique()) {
       throw new DataFileException(
           file, "has several lines for " + time + " " + AttributeTable.cell(rows.timesS()[key.occupancy().repeatedRow()]),

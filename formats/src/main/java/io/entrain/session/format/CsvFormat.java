@@ -12,6 +12,7 @@ import io.entrain.session.Recording;
 import io.entrain.session.Spelling;
 import io.entrain.session.reading.ColumnNames;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -112,7 +114,7 @@ final class CsvFormat implements RecordingFormat {
     return options.dataset().map(dataset -> dataset.replaceFirst("/.*", "")).filter(sheets::contains);
   }
 
-  /** The sheet that the user names, or else the first one with a row for each spike. An empty text stands for the first sheet. */
+  /** The sheet that the user names, or else the only one with activity. An empty text stands for the first sheet. */
   private static String sheet(Path source, ReadingOptions options, ReadingLog log) {
     List<String> names = TableFiles.sheets(source);
     if (names.size() < 2) {
@@ -120,20 +122,31 @@ final class CsvFormat implements RecordingFormat {
     } else if (namedSheet(names, options).isPresent()) {
       return namedSheet(names, options).get();
     }
-    List<String> withSpikes = names.stream().filter(name -> hasSpikeRows(source, name)).toList();
-    withSpikes.stream().skip(1).forEach(
-        name -> log.leaveOut("sheet " + SafeText.quoted(name), "it has spikes, too; --dataset " + SafeText.shellWord(name) + " reads it"));
-    if (withSpikes.isEmpty() || withSpikes.getFirst().equals(names.getFirst())) {
+    List<String> found = Stream.<Predicate<String>>of(
+        name -> hasHeader(
+            source, name, header -> hasTimes(header) && Meaning.SPIKE_UNIT.all(header).stream().anyMatch(CsvFormat::isOfUnits)),
+        name -> hasHeader(source, name, CsvFormat::hasTimes),
+        name -> SpikeColumns.read(source, name, options, new ReadingLog()).isPresent())
+        .map(test -> names.stream().filter(test).toList()).filter(sheets -> !sheets.isEmpty()).findFirst().orElse(List.of());
+    if (found.size() > 1) {
+      throw Question.refusal(
+          "several sheets have activity; choose one with --dataset. To read them together, give each a row with its source, dataset and "
+              + "session in a table for --sessions",
+          "--dataset", found.stream().map(name -> name + options.dataset().map("/"::concat).orElse("")).toList());
+    } else if (found.isEmpty() || found.getFirst().equals(names.getFirst())) {
       return "";
     }
-    log.note(source + " has " + names.size() + " sheets; the spikes are read from " + SafeText.quoted(withSpikes.getFirst()));
-    return withSpikes.getFirst();
+    log.note(source + " has " + names.size() + " sheets; the spikes are read from " + SafeText.quoted(found.getFirst()));
+    return found.getFirst();
   }
 
-  private static boolean hasSpikeRows(Path source, String sheet) {
+  private static boolean hasTimes(List<String> header) {
+    return Stream.of(Meaning.SPIKE_TIME, Meaning.BIN_TIME, Meaning.BIN).anyMatch(meaning -> meaning.in(header).isPresent());
+  }
+
+  private static boolean hasHeader(Path source, String sheet, Predicate<List<String>> test) {
     try (TableReader reader = TableReader.openSheet(source, sheet, _ -> {})) {
-      return Meaning.SPIKE_TIME.in(reader.header()).isPresent()
-          && Meaning.SPIKE_UNIT.all(reader.header()).stream().anyMatch(CsvFormat::isOfUnits);
+      return test.test(reader.header());
     } catch (DataFileException _) {
       return false; // a sheet may have remarks, or nothing
     }

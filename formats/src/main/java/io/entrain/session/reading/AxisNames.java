@@ -17,10 +17,10 @@ public final class AxisNames {
   public static String kind(String name) {
     List<String> words = Spelling.of(name).words();
     if (!Collections.disjoint(words, TRIAL)) {
-      return "trial";
+      return Axes.TRIAL;
     } else if (!Collections.disjoint(words, UNIT)) {
-      return "unit";
+      return Axes.UNIT;
     }
-    return Collections.disjoint(words, TIME) ? "" : "time";
+    return Collections.disjoint(words, TIME) ? "" : Axes.TIME;
   }
 }

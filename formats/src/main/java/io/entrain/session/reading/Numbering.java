@@ -3,6 +3,7 @@ package io.entrain.session.reading;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,9 +28,10 @@ public record Numbering(Optional<Integer> given, boolean fromOne) {
     if (given.isPresent() || zero || rows == 0 || fromOne || most >= rows) {
       return given.orElse(zero ? 0 : 1);
     }
-    throw new ConfigException(
+    throw Question.refusal(
         what + " has numbers from " + AttributeTable.cell(least) + " to " + AttributeTable.cell(most) + " for " + rows + " " + kind
-            + ", which may count from 0 or from 1; say which with --first-number 0 or --first-number 1");
+            + ", which may count from 0 or from 1; say which with --first-number",
+        "--first-number", List.of("0", "1"));
   }
 
   /**

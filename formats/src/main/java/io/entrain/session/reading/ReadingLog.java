@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Which files were read, what each part of them was read as, and what the user should know. */
@@ -23,7 +22,6 @@ public final class ReadingLog {
   private boolean trialsJoined;
   private boolean datasetFound;
   private Assumed assumed = Assumed.NOTHING;
-  private Optional<Doubt> doubt = Optional.empty();
 
   /**
    * A part of a recording: an array, a column or a file.
@@ -63,14 +61,9 @@ public final class ReadingLog {
     names.forEach(name -> parts.putIfAbsent(name, new Part(name, Role.NOT_USED, reason)));
   }
 
-  /** Says what the values of bins were taken for, although neither the file nor the user says it. */
+  /** Says what the values of bins were taken for, if only a name or a convention says it. */
   public void assume(Assumed values) {
     assumed = values;
-  }
-
-  /** Says that the files can be read in other ways, too. Only the first doubt counts. */
-  public void doubt(Doubt found) {
-    doubt = doubt.or(() -> Optional.of(found));
   }
 
   /** Says that an option overrides what a file has, such as {@code 30000 Hz}. */
@@ -117,11 +110,6 @@ public final class ReadingLog {
     assumed = source.assumed;
     labelledSpikes |= source.labelledSpikes;
     trialsJoined |= source.trialsJoined;
-    source.doubt.ifPresent(this::doubt);
-  }
-
-  public Optional<Doubt> doubt() {
-    return doubt;
   }
 
   public Assumed assumed() {

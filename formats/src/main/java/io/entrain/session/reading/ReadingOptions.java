@@ -13,10 +13,10 @@ import java.util.Optional;
  * @param samplingHz sampling rate, if spike times are numbers of samples; empty: that of the file
  * @param secondsPerUnit unit of the times of spikes and trials, s
  * @param binWidthS length of a bin, if the activity is binned; empty: that of the file
- * @param values what the bins contain; empty: found by their name and values
+ * @param values what the bins contain; empty: what the file states
  * @param meanHz mean rate to which the activity of each unit is scaled, if its values are {@link Values#DECONVOLVED}
  * @param dataset name of the array with the activity, or of the group with one of several recordings; empty: found by its name
- * @param axes order of the axes of binned activity, as letters; empty: trials, time, units
+ * @param axes order of the axes of an array, such as {@code unit,time}; empty: what the file states
  * @param trials what is known of the trials
  * @param firstNumber whether numbers of units and trials count from 0 or from 1; empty: found by their values
  * @param ids the columns that name units, trials and sessions
@@ -55,14 +55,16 @@ public record ReadingOptions(
 
   /** These options for spikes whose trials are in a separate table. */
   public ReadingOptions withTrials(Trials separate) {
-    TrialOptions listed = new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffsetS(), Optional.of(separate));
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, listed, firstNumber, ids);
+    return with(new TrialOptions(trials.table(), trials.secondsPerUnit(), trials.clockOffset(), Optional.of(separate), trials.silence()));
+  }
+
+  private ReadingOptions with(TrialOptions other) {
+    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber, ids);
   }
 
   /** These options for one of several tables of trials in a file. */
   public ReadingOptions withTrialTable(Optional<String> name) {
-    TrialOptions named = new TrialOptions(name, trials.secondsPerUnit(), trials.clockOffsetS(), trials.separate());
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, named, firstNumber, ids);
+    return with(new TrialOptions(name, trials.secondsPerUnit(), trials.clockOffset(), trials.separate(), trials.silence()));
   }
 
   public ReadingOptions withBin(double lengthS) {
@@ -105,8 +107,7 @@ public record ReadingOptions(
   }
 
   public ReadingOptions withTrialUnit(double seconds) {
-    TrialOptions other = new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffsetS(), trials.separate());
-    return new ReadingOptions(samplingHz, secondsPerUnit, binWidthS, values, meanHz, dataset, axes, other, firstNumber, ids);
+    return with(new TrialOptions(trials.table(), Optional.of(seconds), trials.clockOffset(), trials.separate(), trials.silence()));
   }
 
   public ReadingOptions withDataset(String name) {

@@ -28,8 +28,8 @@ public enum SourceOption {
   public ReadingOptions copy(ReadingOptions source, ReadingOptions target) {
     Function<SourceOption, ReadingOptions> of = option -> option == this ? source : target;
     TrialOptions trials = new TrialOptions(
-        target.trials().table(), of.apply(EVENT_TIME_UNIT).trials().secondsPerUnit(), of.apply(CLOCK_OFFSET).trials().clockOffsetS(),
-        target.trials().separate());
+        target.trials().table(), of.apply(EVENT_TIME_UNIT).trials().secondsPerUnit(), of.apply(CLOCK_OFFSET).trials().clockOffset(),
+        target.trials().separate(), target.trials().silence());
     return new ReadingOptions(
         of.apply(SAMPLING_RATE).samplingHz(), of.apply(TIME_UNIT).secondsPerUnit(), of.apply(SOURCE_BIN).binWidthS(),
         of.apply(VALUES).values(), of.apply(MEAN_RATE).meanHz(), of.apply(DATASET).dataset(), of.apply(AXES).axes(), trials,

@@ -1,4 +1,4 @@
-/** Internal. What all readers of recordings share: their options, their log, and doubts about a reading. */
+/** Internal. What all readers of recordings share: their options, their log, and their questions. */
 @NullMarked
 package io.entrain.session.reading;
 

@@ -64,11 +64,6 @@ public final class NumberColumns {
     return withNumbers.get(column);
   }
 
-  /** The numbers of a column; NaN where it has none. */
-  double[] column(int column) {
-    return rows.stream().mapToDouble(row -> row.values[column]).toArray();
-  }
-
   /** The values of a column as labels; empty if it has too many. */
   Optional<SpikeLabels> labels(String name, int column) {
     SpikeLabels.Builder builder = new SpikeLabels.Builder(name, false, _ -> 0);

@@ -12,8 +12,9 @@ import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AreaColumn;
-import io.entrain.session.reading.MissingOption;
 import io.entrain.session.reading.Numbering;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -128,7 +129,9 @@ public final class SpikeRows {
 
   private Recording spikes(LabelledSpikes rows, ReadingLog log) {
     if (Meaning.BIN.fits(header.get(time)) && options.samplingHz().isEmpty() && Arrays.stream(times).allMatch(each -> each % 1 == 0)) {
-      throw MissingOption.refusal("--sampling-rate", "30", "each row is a spike, and " + header.get(time) + " only numbers its time");
+      throw Question.refusal(
+          "--sampling-rate: must be given, such as 30, because each row is a spike, and " + header.get(time) + " only numbers its time",
+          List.of(Answer.open("--sampling-rate", "HZ", count + " spikes")));
     }
     options.toSeconds(times, log);
     Trials separate = options.trials().separate().orElseGet(Trials::none);

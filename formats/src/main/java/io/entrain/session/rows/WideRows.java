@@ -3,18 +3,19 @@ package io.entrain.session.rows;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.files.DataFileException;
-import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
-import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.bins.RowTimes;
+import io.entrain.session.bins.StatedValues;
 import io.entrain.session.bins.WideTrials;
 import io.entrain.session.reading.BinTimes;
 import io.entrain.session.reading.ColumnNames;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -24,13 +25,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads a table with a row for each bin and a column for each unit. Other columns may describe trials or behaviour. */
 public final class WideRows {
   private static final String NUMBER = "must be a number, because each column but the time has the activity of a unit";
+  private static final String LACK_OF_UNITS =
+      "if each line is a spike or a bin of one unit, name the column of the units with --unit-id, or call it unit";
   private static final int MAX_LISTED = 5;
 
   private final Path file;
@@ -59,24 +63,47 @@ public final class WideRows {
   /** {@code status}: a row with a text for each unit. */
   public Recording read(Optional<Row> status, ReadingLog log) {
     double[] times = lines.values(List.of(time), "must be a number");
+    List<Integer> columns = IntStream.range(0, header.size()).filter(column -> column != time && !isIndex(column)).boxed().toList();
+    List<Integer> numbers = columns.stream().filter(column -> lines.hasNumbers(column) && !isNamed(column)).toList();
+    if (options.dataset().isPresent()) {
+      List<String> chosen = ColumnNames.matching(options.dataset().get(), header);
+      return read(times, columns, named(chosen.size() == 1 ? columns : numbers, chosen), true, status, log);
+    }
+    UnitColumns candidates = new UnitColumns(withoutColumnsOfTrials(numbers).stream().map(header::get).toList());
+    Optional<List<String>> stated = candidates.stated();
+    if (stated.isPresent() && stated.get().size() > 1) {
+      return read(times, columns, named(numbers, stated.get()), true, status, log);
+    } else if (stated.isEmpty() && !candidates.candidates().isEmpty()) {
+      throw Question.refusal(
+          "the names of the columns do not say which of them are units. If each line is a bin with a column for each unit, list these "
+              + "with --dataset; " + LACK_OF_UNITS,
+          Stream.concat(candidates.choices().stream().map(choice -> Answer.of("--dataset", choice)), columnsOfIds().stream()).toList());
+    }
     try {
-      return read(times, status, log);
+      return read(times, columns, named(numbers, stated.orElse(List.of())), false, status, log);
     } catch (DataFileException e) {
-      throw new DataFileException(file, e.what(), e.rule() + "; " + lackOfUnits(), e);
+      throw new DataFileException(file, e.what(), e.rule() + "; " + LACK_OF_UNITS, new Question(LACK_OF_UNITS, columnsOfIds()));
     }
   }
 
-  private Recording read(double[] times, Optional<Row> status, ReadingLog log) {
+  private List<Integer> named(List<Integer> columns, List<String> names) {
+    Set<String> wanted = Set.copyOf(names);
+    return columns.stream().filter(column -> wanted.contains(header.get(column))).toList();
+  }
+
+  /** A column with one value in each trial describes the trials. That of a silent unit does so too, but has a number in its name. */
+  private List<Integer> withoutColumnsOfTrials(List<Integer> columns) {
+    Optional<SpikeLabels> trials = trial.flatMap(column -> lines.labels(header.get(column), column));
+    return columns.stream().filter(
+        column -> trials.isEmpty() || isNumbered(column)
+            || lines.labels(header.get(column), column).filter(trials.get()::determines).isEmpty())
+        .toList();
+  }
+
+  /** {@code activity}: those of the columns that are units. {@code certain}: whether the rows must therefore be bins. */
+  private Recording read(
+      double[] times, List<Integer> columns, List<Integer> activity, boolean certain, Optional<Row> status, ReadingLog log) {
     boolean ascending = IntStream.range(1, times.length).allMatch(row -> times[row] > times[row - 1]);
-    List<Integer> columns = IntStream.range(0, header.size()).filter(column -> column != time && !isIndex(column)).boxed().toList();
-    List<Integer> numbers = columns.stream().filter(column -> lines.hasNumbers(column) && !isNamed(column)).toList();
-    UnitColumns judged = new UnitColumns(header, lines, numbers);
-    List<String> chosen = options.dataset().map(text -> ColumnNames.matching(text, header)).orElse(List.of());
-    Map<Integer, String> reasons = chosen.isEmpty() ? judged.others(trial.isPresent() || !ascending, log) : Map.of();
-    List<Integer> activity = chosen.isEmpty()
-        ? numbers.stream().filter(column -> !reasons.containsKey(column)).toList()
-        : columns.stream().filter(column -> chosen.contains(header.get(column)) && (lines.hasNumbers(column) || chosen.size() == 1))
-            .toList();
     double[] values = lines.values(activity.isEmpty() ? columns : activity, NUMBER);
     if (activity.isEmpty()) {
       throw new DataFileException(file, "has no column with activity", "binned activity needs one for each unit");
@@ -88,16 +115,21 @@ public final class WideRows {
     }
     RowTimes.noteUnused(times, header.get(time), options, log);
     List<Integer> others = columns.stream().filter(column -> !log.knows(header.get(column))).toList();
-    Optional<LabelledSpikes> rows = withTrials(times, ascending, others, judged.areNumbered(), log);
+    Optional<LabelledSpikes> rows = withTrials(times, ascending, others, certain, log);
+    ReadingOptions known = StatedValues.ofWideTable(file, units.texts("id"), values, options, log);
     Recording recording = rows.isPresent()
-        ? new WideTrials(file, rows.get(), header.get(time)).read(values, units, judged.areNumbered(), options, log)
-        : session(times, values, units, log);
+        ? new WideTrials(file, rows.get(), header.get(time)).read(values, units, certain, known, log)
+        : session(times, values, units, known, log);
     for (int column : others.stream().filter(each -> !log.knows(header.get(each))).toList()) {
-      String reason = reasons.containsKey(column) ? reasons.get(column) + "; --dataset \"*\" reads all columns as units" : "it is no unit";
-      log.leaveOut(header.get(column), lines.hasNumbers(column) ? reason : "it has no numbers");
+      log.leaveOut(
+          header.get(column), lines.hasNumbers(column) ? "it is not named as a unit; --dataset lists the units" : "it has no numbers");
     }
     log.ignore(header, "it counts the lines");
     return recording;
+  }
+
+  private boolean isNumbered(int column) {
+    return header.get(column).chars().anyMatch(Character::isDigit);
   }
 
   /** The index of pandas has no name. */
@@ -110,7 +142,8 @@ public final class WideRows {
     String name = header.get(column);
     Identifiers given = options.ids();
     return trial.equals(Optional.of(column)) || given.isCondition(name) || given.isSession(name) || name.equals(given.alignment())
-        || given.trial().stream().anyMatch(name::equalsIgnoreCase) || Meaning.BIN.fits(name);
+        || given.trial().stream().anyMatch(name::equalsIgnoreCase)
+        || Stream.of(Meaning.BIN, Meaning.BEGINNING_OF_TRIAL, Meaning.END_OF_TRIAL).anyMatch(meaning -> meaning.fits(name));
   }
 
   /** The rows with the columns that may describe trials; empty for a session without any. {@code certain}: the units are numbered. */
@@ -136,31 +169,29 @@ public final class WideRows {
     return Optional.of(new LabelledSpikes(times, labels, SpikeLabels.combine(List.of(), times.length), trials, "", false));
   }
 
-  private Recording session(double[] times, double[] values, AttributeTable units, ReadingLog log) {
+  private Recording session(double[] times, double[] values, AttributeTable units, ReadingOptions known, ReadingLog log) {
     double unitS = options.secondsPerUnit();
     double[] timesS = Arrays.stream(times).map(value -> value * unitS).toArray();
     BinTimes stored = BinTimes.of(file, timesS, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unitS, log);
     BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, times.length, header.get(time), log)).orElse(stored);
     if (Meaning.BIN_TIME.fits(header.get(time)) && !Meaning.SPIKE_TIME.fits(header.get(time))) {
       bins = bins.beginnings(header.get(time), 0, log);
-    } else if (bins.areOffsetByHalfABin(0) && options.trials().clockOffsetS() == 0) {
-      log.note(
-          Note.doubt(
-              "%s is read as the beginnings of the bins, although it is offset by half a bin. If it has their centres: --clock-offset=-%sms"
-                  .formatted(header.get(time), AttributeTable.cell(Math.rint(bins.binWidthS() * 5e5) / 1e3))));
+    } else if (bins.areOffsetByHalfABin(0) && options.trials().clockOffset().isEmpty()) {
+      throw Question.refusal(
+          header.get(time) + " is offset by half a bin, so it may have the centres of the bins, or their beginnings; say which with "
+              + "--clock-offset",
+          "--clock-offset", List.of("-" + AttributeTable.cell(Math.rint(bins.binWidthS() * 5e5) / 1e3) + "ms", "0s"));
     }
     return new BinnedTable(file.getFileName().toString(), new long[] {lines.size(), units.rows()}, values)
-        .recording(units, Trials.none(), bins.segments(), options.withBin(bins.binWidthS()), log);
+        .recording(units, Trials.none(), bins.segments(), known.withBin(bins.binWidthS()).withAxes("time,unit"), log);
   }
 
-  /** Says what the other readings of the table lack, with the columns that could supply it. */
-  private String lackOfUnits() {
-    List<String> choices = IntStream.range(0, header.size()).filter(column -> column != time && !isNamed(column) && !isIndex(column))
-        .filter(column -> !LongTable.isCalledActivity(header.get(column))).limit(MAX_LISTED).boxed()
-        .flatMap(column -> lines.labels(header.get(column), column).stream())
-        .filter(labels -> 2 * labels.values().size() <= lines.size())
-        .map(labels -> "--unit-id %s gives %d units; ".formatted(SafeText.shellWord(labels.name()), labels.values().size())).toList();
-    return "if each line is a spike or a bin of one unit, the column of the units is missing: " + String.join("", choices)
-        + "--unit-id none gives 1 unit; or call the column that names its unit: unit";
+  /** The columns that could name the unit of each line. There may also be a single unit. */
+  private List<Answer> columnsOfIds() {
+    Stream<String> names = IntStream.range(0, header.size()).filter(column -> column != time && !isNamed(column) && !isIndex(column))
+        .filter(column -> !LongTable.isCalledActivity(header.get(column)) && !isNumbered(column)).limit(MAX_LISTED).boxed()
+        .flatMap(column -> lines.labels(header.get(column), column).stream()).filter(labels -> 2 * labels.values().size() <= lines.size())
+        .map(SpikeLabels::name);
+    return Stream.concat(names, Stream.of("none")).map(name -> Answer.of("--unit-id", name)).toList();
   }
 }

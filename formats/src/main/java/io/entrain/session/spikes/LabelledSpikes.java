@@ -62,7 +62,7 @@ public record LabelledSpikes(
   /** Returns the units with their ids, and logs how these were found. */
   public UnitLabels units(SpikeIds ids, Identifiers given, ReadingLog log) {
     log.markLabelledSpikes();
-    ids.doubt().ifPresent(log::doubt);
+    ids.requireStatedUnits();
     SpikeLabels combined = combine(ids.unitParts());
     UnitLabels sorted = UnitLabels.of(combined.values().stream().map(Condition::withoutZeroFraction).toArray(String[]::new));
     if (sorted.units().rows() < combined.values().size() && ids.unitParts().size() > 1) {

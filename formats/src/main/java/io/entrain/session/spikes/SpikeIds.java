@@ -2,34 +2,44 @@ package io.entrain.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
-import io.entrain.parallel.Lazy;
 import io.entrain.session.KeyColumns;
 import io.entrain.session.Meaning;
 import io.entrain.session.Spelling;
 import io.entrain.session.TrialClocks;
 import io.entrain.session.Trials;
-import io.entrain.session.reading.Doubt;
 import io.entrain.session.reading.Identifiers;
-import io.entrain.session.spikes.ColumnEvidence.Finding;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Decides which columns name the unit, the trial and the clock of each spike. Units may be numbered anew in each area, and trials in each
- * session or condition. The data show whether a column matters; its name can only spare the user a question.
+ * session or condition. A column that varies within a unit raises a question, unless it is known to mean something else.
  */
 public final class SpikeIds {
-  /** The names under which the systems of Blackrock and Tucker-Davis count the units of each electrode. */
-  private static final Set<List<String>> SORT_CODES = Set.of(List.of("unit"), List.of("sort", "code"), List.of("sortcode"));
+  /** The arrays with which the systems of Blackrock and Tucker-Davis count the units of each electrode. */
+  private static final Pattern SORT_CODES = Pattern.compile("Electrode,Unit|(?i:chan(nel)?s?,sort_?codes?)");
+
+  /** A column with fewer spikes for each value names nothing. */
+  private static final int MIN_SPIKES_PER_ID = 3;
+
+  /** A column with more values may be a measure of each spike. */
+  private static final int MAX_LABELS = 16;
+
+  /** All combinations of so many columns are offered as the id of a unit. */
+  private static final int MAX_COMBINED = 4;
   /** Columns with more possible combinations are not tried as the id of a trial, which limits time and memory. */
   private static final int MAX_TRIAL_IDS = 200_000;
   private static final double MIN_CONSECUTIVE = 0.85;
@@ -43,7 +53,6 @@ public final class SpikeIds {
   private final List<SpikeLabels> trialParts;
   private final List<SpikeLabels> clockParts;
   private final List<SpikeLabels> unitParts;
-  private final Map<SpikeLabels, Finding> doubtful = new LinkedHashMap<>();
 
   /** {@code trials}: the table of trials, without rows if there is none. */
   public SpikeIds(LabelledSpikes spikes, Trials trials, Identifiers given) {
@@ -107,7 +116,7 @@ public final class SpikeIds {
           .orElse(List.of());
       return concat(key.stream().map(shared::get).toList(), List.of(trial));
     }
-    List<SpikeLabels> varying = others.stream().filter(column -> !trial.determines(column) && !ColumnEvidence.isTooFine(column)).toList();
+    List<SpikeLabels> varying = others.stream().filter(column -> !trial.determines(column) && !isTooFine(column)).toList();
     List<SpikeLabels> parts = new ArrayList<>(List.of(trial));
     parts.addAll(0, varying.stream().filter(column -> sessionParts.contains(column) || isCalledSession(column)).toList());
     for (SpikeLabels column : varying) {
@@ -144,7 +153,7 @@ public final class SpikeIds {
     }
     SpikeLabels groups = spikes.combine(concat(added, parts.subList(0, parts.size() - 1)));
     SpikeLabels trials = groups.and(parts.getLast());
-    return trials.determines(column) && !groups.determines(column) && !ColumnEvidence.isTooFine(trials);
+    return trials.determines(column) && !groups.determines(column) && !isTooFine(trials);
   }
 
   private boolean divides(SpikeLabels column) {
@@ -155,39 +164,58 @@ public final class SpikeIds {
     unitParts.add(unitParts.size() - 1, column);
   }
 
-  private void findUnitParts() {
-    Supplier<ColumnEvidence> evidence =
-        new Lazy<>(() -> new ColumnEvidence(spikes.timesS(), spikes.combine(concat(clockParts, trialParts))));
-    List<SpikeLabels> varying = spikes.columns().stream().filter(others::contains).filter(this::divides).toList();
-    varying.stream().filter(column -> isCalledSession(column) && (restarts(column) || evidence.get().alternates(column)))
-        .filter(this::divides).forEach(this::addToUnit);
-    varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name()))
-        .filter(this::divides).forEach(this::addToUnit);
-    boolean sortCodes = spikes.areArrays() && SORT_CODES.contains(Spelling.of(spikes.unit().name()).words());
-    for (SpikeLabels column : others.stream().filter(varying::contains).toList()) {
-      boolean electrode = sortCodes && column.isCalled(Meaning.SPIKE_CHANNEL);
-      // Curation merges the templates of a sorter, so a unit can have several.
-      boolean template = Spelling.of(column.name()).words().contains("template");
-      if (template || given.isCondition(column.name()) || ColumnEvidence.isTooFine(column) && !electrode
-          || spikes.combine(concat(suspects(Finding.UNCLEAR), unitParts)).determines(column)) {
-        continue;
-      }
-      Finding finding = restarts(column) ? Finding.MAY_DIVIDE : settled(evidence.get().examine(column, spikes.combine(unitParts)));
-      if (finding != Finding.HARMLESS && electrode) {
-        addToUnit(column);
-      } else if (finding != Finding.HARMLESS && !(trialParts.contains(column) && !given.trial().isEmpty())) {
-        doubtful.put(column, finding);
-      }
-    }
+  private static boolean isTooFine(SpikeLabels column) {
+    return column.spikes() < (long) MIN_SPIKES_PER_ID * column.values().size();
   }
 
-  /**
-   * An unclear column gets only a warning, because programs rely on the usual reading. That does not hold for a table that has its own
-   * conditions, which no release has read without a question.
-   */
-  private Finding settled(Finding finding) {
-    boolean hasOwnConditions = table.rows() == 0 && others.stream().anyMatch(column -> given.isCondition(column.name()));
-    return finding == Finding.UNCLEAR && hasOwnConditions ? Finding.MAY_DIVIDE : finding;
+  /** Adds the columns whose names say that units are numbered within them. Sessions do so only if they have their own clocks. */
+  private void findUnitParts() {
+    List<SpikeLabels> varying = spikes.columns().stream().filter(others::contains).toList();
+    varying.stream().filter(column -> isCalledSession(column) && (restarts(column) || trialParts.isEmpty() && !labelsPeriods(column)))
+        .filter(this::divides).forEach(this::addToUnit);
+    varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name())).filter(this::divides)
+        .forEach(this::addToUnit);
+    varying.stream().filter(column -> spikes.areArrays() && SORT_CODES.matcher(column.name() + "," + spikes.unit().name()).matches())
+        .filter(this::divides).forEach(this::addToUnit);
+  }
+
+  /** Whether a column that varies within units could tell different neurons apart. */
+  private boolean mayNumberUnits(SpikeLabels column) {
+    String name = column.name();
+    if (given.isCondition(name) || trialParts.contains(column) || clockParts.contains(column)) {
+      return !given.isCondition(name) && restarts(column);
+    } else if (isTooFine(column) || Meaning.SPIKE_FEATURE.occursIn(name) && !Meaning.SPIKE_CHANNEL.occursIn(name)) {
+      return false;
+    } else if (column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING)) {
+      return true;
+    } else if (!trialParts.isEmpty() && spikes.combine(trialParts).determines(column)) {
+      return labelsPeriods(column);
+    }
+    boolean hasManyValues = column.values().size() > MAX_LABELS;
+    if (column.values().stream().anyMatch(value -> Math.abs(Condition.number(value)) % 1 > 0)) {
+      return !hasManyValues && labelsPeriods(column);
+    }
+    boolean isMeasure = hasManyValues
+        && (Meaning.BIN.fits(name) || Spelling.of(name).unit().isPresent() || isTooFine(column.and(spikes.combine(unitParts))));
+    return !isMeasure && !describesInterleavedTrials(column);
+  }
+
+  /** Whether the table of trials has a column, too, and returns to earlier values of it. */
+  private boolean describesInterleavedTrials(SpikeLabels column) {
+    List<String> cells = KeyColumns.counterpart(column.name(), column.values(), table).map(table::texts).orElse(List.of());
+    long changes = IntStream.range(1, cells.size()).filter(row -> !cells.get(row).equals(cells.get(row - 1))).count();
+    return !cells.isEmpty() && changes >= Set.copyOf(cells).size();
+  }
+
+  /** Whether each value of a column labels one stretch of several trials, or of time if the spikes do not name their trials. */
+  public boolean labelsPeriods(SpikeLabels column) {
+    if (trialParts.isEmpty()) {
+      return TrialSpans.of(spikes.timesS(), column).areDisjoint();
+    }
+    SpikeLabels trial = trialParts.getLast();
+    double[] order = trial.numbers();
+    Arrays.setAll(order, spike -> Double.isNaN(order[spike]) ? trial.code(spike) : order[spike]);
+    return !column.determines(trial) && TrialSpans.of(order, column).areDisjoint();
   }
 
   /** Whether the clock or the numbers of the trials begin anew with each value of a column. The numbers of the units may do so, too. */
@@ -195,37 +223,53 @@ public final class SpikeIds {
     return clockParts.contains(column) || trialParts.contains(column) && given.trial().isEmpty();
   }
 
-  private List<SpikeLabels> suspects(Finding least) {
-    return spikes.columns().stream().filter(column -> doubtful.getOrDefault(column, Finding.HARMLESS).compareTo(least) >= 0).toList();
+  /**
+   * Asks about all columns that could be parts of the ids, unless the user has named those of the units.
+   *
+   * @throws ConfigException if there are any
+   */
+  void requireStatedUnits() {
+    List<SpikeLabels> open = spikes.columns().stream().filter(column -> given.unit().isEmpty() && others.contains(column))
+        .filter(column -> divides(column) && mayNumberUnits(column)).toList();
+    if (open.isEmpty()) {
+      return;
+    }
+    List<Answer> answers = new ArrayList<>();
+    combinations(open).forEach(choice -> answers.add(answer("--unit-id", concat(choice, unitParts))));
+    for (SpikeLabels column : open) {
+      List<SpikeLabels> parts = concat(List.of(column), trialParts);
+      SpikeLabels trials = spikes.combine(parts);
+      boolean fitsTable = table.rows() == 0
+          || trialParts.isEmpty() && 2 * trials.values().size() > table.rows() && trials.values().size() <= table.rows();
+      if (fitsTable && !restarts(column) && !isTooFine(trials)) {
+        if (!spikes.combine(trialParts).determines(column)) {
+          answers.add(answer("--trial-id", parts));
+        }
+        if (!trialParts.isEmpty()) {
+          answers.add(answer("--session-id", concat(List.of(column), sessionParts)));
+        }
+      }
+    }
+    throw Question.refusal(
+        "the same %s occurs with several values of %s, and may be one unit or several; name all columns of its id with --unit-id"
+            .formatted(spikes.unit().name(), String.join(" and ", names(open))),
+        answers);
   }
 
-  /** The readings take all of the doubtful columns, one of them, or none, as parts of the ids of units, of trials, or of both. */
-  Optional<Doubt> doubt() {
-    List<SpikeLabels> suspects = suspects(Finding.PROBABLY_HARMLESS);
-    if (suspects.isEmpty()) {
-      return Optional.empty();
-    }
-    List<Doubt.Reading> readings = new ArrayList<>();
-    for (List<SpikeLabels> added : concat(concat(List.of(suspects), suspects.stream().map(List::of).toList()), List.of(List.of()))) {
-      readings.add(reading("--unit-id", concat(added, unitParts), Identifiers::withUnit));
-    }
-    for (SpikeLabels column : suspects(Finding.UNCLEAR).stream().filter(each -> !restarts(each)).toList()) {
-      if (trialParts.isEmpty() || table.rows() == 0) {
-        readings.add(reading("--trial-id", concat(List.of(column), trialParts), Identifiers::withTrial));
-      }
-      if (!trialParts.isEmpty() && table.rows() == 0) {
-        readings.add(reading("--session-id", concat(List.of(column), sessionParts), Identifiers::withSession));
-      }
-    }
-    String reason = "the same %s occurs with several values of %s, and may be one unit or several"
-        .formatted(spikes.unit().name(), String.join(" and ", names(suspects)));
-    return Optional.of(new Doubt(reason, readings, doubtful.containsValue(Finding.MAY_DIVIDE)));
+  /** None of the columns, each one, and all. Those that are likely to be labels are also combined in every other way, if they are few. */
+  private static List<List<SpikeLabels>> combinations(List<SpikeLabels> columns) {
+    List<SpikeLabels> labels = columns.stream().filter(
+        column -> column.values().size() <= MAX_LABELS
+            || Stream.of(Meaning.SPIKE_CHANNEL, Meaning.SPIKE_SESSION, Meaning.RECORDING).anyMatch(column::isCalled))
+        .limit(MAX_COMBINED).toList();
+    Stream<List<SpikeLabels>> subsets = IntStream.range(0, 1 << labels.size())
+        .mapToObj(bits -> IntStream.range(0, labels.size()).filter(i -> (bits >> i & 1) == 1).mapToObj(labels::get).toList());
+    return Stream.of(subsets, columns.stream().map(List::of), Stream.of(columns)).flatMap(choices -> choices).distinct().toList();
   }
 
-  private static Doubt.Reading reading(String option, List<SpikeLabels> parts, BiFunction<Identifiers, List<String>, Identifiers> change) {
-    List<String> names = names(parts);
-    return new Doubt.Reading(
-        option + " " + SafeText.shellWord(String.join(",", names)), options -> options.withIds(change.apply(options.ids(), names)));
+  /** The answer that names some columns. */
+  public static Answer answer(String flag, List<SpikeLabels> columns) {
+    return Answer.of(flag, String.join(",", names(columns)));
   }
 
   public static List<String> names(List<SpikeLabels> columns) {

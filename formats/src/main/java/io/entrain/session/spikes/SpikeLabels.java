@@ -88,13 +88,6 @@ public record SpikeLabels(String name, int spikes, IntUnaryOperator codes, List<
     return Optional.of(Arrays.stream(found).mapToObj(code -> code < 0 ? "" : values.get(code)).toArray(String[]::new));
   }
 
-  /** The number of spikes with each value. */
-  int[] counts() {
-    int[] counts = new int[values.size()];
-    IntStream.range(0, spikes).forEach(spike -> counts[code(spike)]++);
-    return counts;
-  }
-
   /** The value of each spike as a number. */
   public double[] numbers() {
     double[] numbers = values.stream().mapToDouble(Condition::number).toArray();

@@ -1,10 +1,11 @@
 package io.entrain.session.spikes;
 
 import io.entrain.config.ConfigException;
+import io.entrain.session.reading.Axes;
+import io.entrain.session.reading.Question;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -14,10 +15,6 @@ import java.util.stream.IntStream;
  * @param vectors {@code [unit * trials + trial]}
  */
 public record SpikeLists(int units, int trials, List<double[]> vectors) {
-  private static final int MAX_UNITS_OF_CHANNEL = 10;
-  private static final double MIN_EMPTY = 0.1;
-  private static final int MIN_SPIKES = 20;
-
   /** The vectors of an array of lists. If it has two axes, the first is that of the units. */
   public static SpikeLists of(long[] shape, List<double[]> vectors) {
     long[] axes = Arrays.stream(shape).filter(extent -> extent != 1).toArray();
@@ -40,10 +37,11 @@ public record SpikeLists(int units, int trials, List<double[]> vectors) {
     Optional<List<double[]>> rows = trains((int) shape[0], (int) shape[1], (int) shape[1], 1, values);
     Optional<List<double[]>> columns = trains((int) shape[1], (int) shape[0], 1, (int) shape[1], values);
     if (rows.isPresent() && columns.isPresent() && axes.isEmpty()) {
-      throw new ConfigException(
-          "spike times are a matrix of " + shape[0] + " x " + shape[1] + "; say with --axes unit,time or time,unit what its rows are");
+      throw Question.refusal(
+          "spike times are a matrix of " + shape[0] + " x " + shape[1] + "; say with --axes what its rows are", "--axes",
+          List.of("unit,time", "time,unit"));
     }
-    boolean units = axes.map(given -> given.startsWith("unit")).orElse(rows.isPresent());
+    boolean units = axes.map(given -> Axes.of(given).position(Axes.TIME) != 0).orElse(rows.isPresent());
     return (units ? rows : columns).map(vectors -> new SpikeLists(vectors.size(), 1, vectors));
   }
 
@@ -76,38 +74,16 @@ public record SpikeLists(int units, int trials, List<double[]> vectors) {
     return ascending && 2 * Arrays.stream(times).distinct().count() >= count ? Optional.of(times) : Optional.empty();
   }
 
-  /**
-   * The same lists with units as the first axis.
-   *
-   * @param knownTrials number of trials that the file describes; 0 if it does not
-   * @param axes order of the axes that the user gives, such as {@code trial,unit}
-   */
-  public SpikeLists withUnitsFirst(int knownTrials, Optional<String> axes) {
-    String order = axes.orElse("").toLowerCase(Locale.ROOT).replaceAll("s\\b|\\s", "");
-    if (order.equals("unit,unit")) {
-      List<double[]> filled = vectors.stream().filter(vector -> vector.length > 0).toList();
-      return new SpikeLists(filled.size(), 1, filled);
-    } else if (trials > 1 && !List.of("", "unit,trial", "trial,unit").contains(order)) {
-      throw new ConfigException("--axes " + axes.orElse("") + ": for lists of spike times, must be unit,trial, trial,unit or unit,unit");
-    }
-    boolean swapped = axes.map(given -> given.startsWith("trial")).orElse(knownTrials == units && knownTrials != trials);
-    if (trials == 1 || !swapped) {
-      return this;
-    }
-    List<double[]> turned = new ArrayList<>();
-    for (int unit = 0; unit < trials; unit++) {
-      for (int trial = 0; trial < units; trial++) {
-        turned.add(vectors.get(trial * trials + unit));
-      }
-    }
-    return new SpikeLists(/* units= */ trials, /* trials= */ units, turned);
+  /** Each vector with spikes as a unit: the two axes are channels, and the units that were sorted on each. */
+  public SpikeLists asUnits() {
+    List<double[]> filled = vectors.stream().filter(vector -> vector.length > 0).toList();
+    return new SpikeLists(filled.size(), 1, filled);
   }
 
-  /** Whether there are few columns, and many vectors are empty although the others are long: a unit would fire in nearly all trials. */
-  public boolean mayBeChannels() {
-    long empty = vectors.stream().filter(vector -> vector.length == 0).count();
-    return trials > 1 && trials <= MAX_UNITS_OF_CHANNEL && empty >= MIN_EMPTY * vectors.size()
-        && offsets()[units] >= MIN_SPIKES * (vectors.size() - empty);
+  /** The lists with units and trials exchanged. */
+  public SpikeLists transposed() {
+    List<double[]> turned = IntStream.range(0, vectors.size()).mapToObj(i -> vectors.get(i % units * trials + i / units)).toList();
+    return new SpikeLists(/* units= */ trials, /* trials= */ units, turned);
   }
 
   /** All times, unit by unit. */

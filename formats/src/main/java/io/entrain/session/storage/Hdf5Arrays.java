@@ -178,7 +178,7 @@ public record Hdf5Arrays(
 
   @Override
   public List<String> dimensions(String name) {
-    return axes.getOrDefault(name, List.of());
+    return axes.getOrDefault(name, attribute(name, "axes").map(text -> List.of(text.split(",", -1))).orElse(List.of()));
   }
 
   /** Whether pandas wrote the file, whose tables have no columns that others could read. */

@@ -190,7 +190,7 @@ class ArrayLayoutTest {
   void shouldAskWhetherNumbersCountFromZeroOrOne() throws IOException {
     with("spike_times", TIMES).with("spike_clusters", new double[] {1, 1, 2, 3, 3, 1, 2})
         .with("unit_area", new String[] {"a", "b", "c", "d"});
-    assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("--first-number 0");
+    assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("--first-number");
     options = new ReadingOptions(
         Optional.empty(), 1, Optional.empty(), Optional.empty(), Optional.empty(),
         Optional.empty(), Optional.empty(), TrialOptions.NONE, Optional.of(0), Identifiers.NONE);
@@ -198,11 +198,19 @@ class ArrayLayoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"rates, 0.02, 0.5", "activity, 0.04, 1", "activity, 0.02, 25"})
+  @CsvSource({"rates, 0.02, 0.5", "counts, 0.04, 25", "firingRateHz, 0.04, 1"})
   void shouldTellRatesFromCounts(String name, double binS, float first) throws IOException {
-    options = options.withBin(binS);
+    options = options.withBin(binS).withAxes("time,unit");
     with(name, grid(3, 2, 25, 0, 50, 50, 100, 0));
     assertThat(((BinnedRecording) read()).counts()[0]).isEqualTo(first);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"activity, 1", "spikes, 25", "raster, 0.5"})
+  void shouldAskWhatTheValuesAreUnlessTheirNameSaysIt(String name, double first) throws IOException {
+    options = options.withBin(0.04).withAxes("time,unit");
+    with(name, grid(3, 2, first, 0, 50, 50, 100, 0));
+    assertThatThrownBy(this::read).hasMessageContaining("say which with --values");
   }
 
   @Test

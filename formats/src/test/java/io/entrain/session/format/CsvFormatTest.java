@@ -8,6 +8,7 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.reading.ReadingOptions.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ class CsvFormatTest {
 
   @Test
   void shouldSayWhichColumnNamesTheUnitIfNoneIsKnown() {
-    assertThatThrownBy(() -> read("bird,spike_time\nA7,0.5\nA7,1.5\n")).hasMessageContaining("'A7'").hasMessageEndingWith("its unit: unit");
+    assertThatThrownBy(() -> read("bird,spike_time\nA7,0.5\nA7,1.5\n")).hasMessageContaining("'A7'")
+        .hasMessageEndingWith("or call it unit");
   }
 
   @Test
@@ -89,7 +91,8 @@ class CsvFormatTest {
   @Test
   void shouldLeaveOutColumnsWithoutNumbersBesideRates() throws IOException {
     Path file = Files.writeString(directory.resolve("r.csv"), "time,a,b,c,remarks\n0,5.5,1,,checked\n0.1,6,2.5,,\n0.2,4,3,,checked\n");
-    assertThat(RecordingFormat.of(file).open(file, ReadingOptions.DEFAULT, log).units().rows()).isEqualTo(2);
+    ReadingOptions options = ReadingOptions.DEFAULT.withDataset("*").withValues(Values.RATES);
+    assertThat(RecordingFormat.of(file).open(file, options, log).units().rows()).isEqualTo(2);
     assertThat(Note.texts(log.notes())).contains("c is not used: it has no numbers", "remarks is not used: it has no numbers");
   }
 }
