@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConvertCommandIT {
   private static final Path RECORDINGS = Path.of("../conversion/src/test/resources/recordings");
 
+  /** The filter that also keeps the cluster which is labelled as noise. */
+  private static final String WITH_NOISE = "quality != ''";
+
   /** Rate, correlations and digest of weights of the first network in {@link #shouldTrainAndValidateTheSameNetworkFromEachFormat}. */
   private static final AtomicReference<String> RESULTS = new AtomicReference<>("");
 
@@ -46,7 +49,7 @@ class ConvertCommandIT {
 
   @Test
   void shouldTrainANetworkOnARecording() throws IOException {
-    CommandRun converted = convert("--by", "side", "--folds", 3);
+    CommandRun converted = convert("--by", "side", "--folds", 3, "--keep-units", WITH_NOISE);
     assertThat(converted.err()).isEmpty();
     assertThat(converted.out()).contains("NWB file", "units: 8 of 8 are used", "side=left", "40 rows of 20 ms, from 0 s to 0.8 s");
     Path data = temporary.resolve("data");
@@ -86,6 +89,7 @@ class ConvertCommandIT {
     Path converted = temporary.resolve("r.h5");
     List<Object> command =
         new ArrayList<>(List.of("convert", RECORDINGS.resolve(recording), converted, "--align", event, "--window=0s:0.8s", "--by", "side"));
+    command.addAll(List.of("--keep-units", WITH_NOISE));
     if (event.equals("go_cue")) {
       command.addAll(List.of("--trials", RECORDINGS.resolve("trials.csv")));
     }

@@ -14,6 +14,7 @@ import io.entrain.recording.TrialActivity;
 import io.entrain.recording.TrialRates;
 import io.entrain.recording.TrialSpikes;
 import io.entrain.session.BinnedRecording;
+import io.entrain.session.Meaning;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -137,6 +139,7 @@ final class Converter {
         choice.drop(unit, "not observed in a part of the window" + (plan.folds() > 1 ? " of a fold" : ""));
       }
     }
+    dropNoise(table, choice);
     if (settings.units().isPresent()) {
       choice.keep(table.matching("--keep-units", settings.units().get()), "not " + settings.units().get());
     }
@@ -168,6 +171,21 @@ final class Converter {
     }
     return new Conversion(
         result, table, choice, plan.choice(), trials, notes, ActivityChecksum.of(recording, observation, plan, kept, timing));
+  }
+
+  /** Leaves out the clusters that were labelled as noise, unless the filter of the user decides by these labels. */
+  private void dropNoise(AttributeTable units, Choice choice) {
+    List<String> columns = Meaning.QUALITY.all(units.columns());
+    Set<String> filtered = Set.copyOf(List.of(settings.units().orElse("").toLowerCase(Locale.ROOT).split("\\W+")));
+    if (columns.stream().anyMatch(column -> filtered.contains(column.toLowerCase(Locale.ROOT)))) {
+      return;
+    }
+    for (int unit = 0; unit < units.rows(); unit++) {
+      int row = unit;
+      columns.stream().filter(column -> !units.text(column, row).isEmpty()).findFirst()
+          .filter(column -> units.text(column, row).equalsIgnoreCase("noise"))
+          .ifPresent(column -> choice.drop(row, "labelled as noise in " + column));
+    }
   }
 
   private List<Fold> folds(UnitRates[] rates, int[] kept, AttributeTable units) {

@@ -59,11 +59,6 @@ public final class RecordingNotes {
     if (converted.neurons().rows() < 2) {
       notes.add("there is a single neuron, and a network needs at least two");
     }
-    AttributeTable units = converted.neurons();
-    long noise = IntStream.range(0, units.rows()).filter(unit -> units.textOr("quality", unit, "").equals("noise")).count();
-    if (noise > 0) {
-      notes.add(noise + " of the units are labelled as noise; --keep-units \"quality != 'noise'\" leaves them out");
-    }
     if (converted.trials().rows() == converted.rates().size()) {
       notes.add("no task has more than one trial, so a network also learns noise, and cannot be tested on trials that it has not seen");
     }

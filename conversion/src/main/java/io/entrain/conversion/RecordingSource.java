@@ -18,6 +18,8 @@ import io.entrain.session.Misreading;
 import io.entrain.session.Note;
 import io.entrain.session.PlausibilityChecks;
 import io.entrain.session.Recording;
+import io.entrain.session.RepeatedSpikes;
+import io.entrain.session.SpikeRecording;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.TrialFile;
 import io.entrain.session.reading.Identifiers;
@@ -99,7 +101,7 @@ public record RecordingSource(
     ReadingLog log = new ReadingLog();
     Recording joined = trials.join((given, target) -> format.open(path, given, target), options, log);
     double offsetS = options.trials().clockOffsetS();
-    Recording recording = offsetS == 0 ? joined : joined.shifted(offsetS);
+    Recording recording = withoutRepeats(offsetS == 0 ? joined : joined.shifted(offsetS), log);
     boolean unitKnown = unitGiven || recording instanceof BinnedRecording && options.binWidthS().isPresent();
     List<Note> notes = new ArrayList<>();
     Misreading.of(recording, unitKnown, log.assumed()).ifPresent(finding -> {
@@ -112,6 +114,17 @@ public record RecordingSource(
     PlausibilityChecks.of(recording).forEach(finding -> notes.add(Note.finding(finding.toString())));
     progress.advanced("reading", 1, 1);
     return new RecordingSource(path, format.nameOf(path), recording, log.files(), notes, log.parts());
+  }
+
+  private static Recording withoutRepeats(Recording recording, ReadingLog log) {
+    if (!(recording instanceof SpikeRecording listed)) {
+      return recording;
+    }
+    SpikeRecording once = RepeatedSpikes.removedFrom(listed);
+    if (once.times().length < listed.times().length) {
+      log.note("repeated-spikes: " + (listed.times().length - once.times().length) + " spikes are listed again; each counts once");
+    }
+    return once;
   }
 
   /** The Python client saves data from memory in a folder with a random name, which would make equal conversions differ. */

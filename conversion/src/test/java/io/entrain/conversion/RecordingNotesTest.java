@@ -26,7 +26,7 @@ class RecordingNotesTest {
   @TempDir
   Path directory;
 
-  private AttributeTable units = AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
+  private final AttributeTable units = AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
 
   private List<String> notes(double inFirstHalf, Window window) {
     return notes(TRIALS, 1, inFirstHalf, window);
@@ -64,12 +64,6 @@ class RecordingNotesTest {
   @Test
   void shouldSayNothingOfARecordingWithClearResponses() {
     assertThat(notes(0.8, new Window(0, 1))).isEmpty();
-  }
-
-  @Test
-  void shouldSayThatUnitsAreLabelledAsNoise() {
-    units = units.with("quality", IntStream.range(0, UNITS).mapToObj(unit -> unit < 6 ? "noise" : "good").toArray(String[]::new));
-    assertThat(notes(0.8, new Window(0, 1))).singleElement().asString().startsWith("6 of the units are labelled as noise");
   }
 
   @Test

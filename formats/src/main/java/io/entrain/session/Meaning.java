@@ -55,6 +55,9 @@ public enum Meaning {
   /** The name or number of a unit, in a table of units. */
   UNIT,
   AREA,
+
+  /** The label that a sorter or a person gave to a unit, such as {@code good} or {@code noise}. */
+  QUALITY,
   /** The number of a trial, in a table of trials. */
   TRIAL,
   BEGINNING_OF_TRIAL,

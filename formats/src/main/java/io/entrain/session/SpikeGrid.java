@@ -25,8 +25,8 @@ public record SpikeGrid(double originS, double stepS) {
 
   /** The grid of the spikes; empty if their times are finer. */
   public static Optional<SpikeGrid> of(SpikeRecording spikes) {
-    double[] times = Arrays.stream(spikes.times()).limit(SAMPLE).sorted().toArray();
-    double[] steps = IntStream.range(1, times.length).mapToDouble(i -> times[i] - times[i - 1]).filter(step -> step > 1e-6).toArray();
+    double[] times = sample(spikes);
+    double[] steps = steps(times);
     double least = Arrays.stream(steps).min().orElse(0);
     if (steps.length < MIN_SPIKES || steps.length > (1 - MIN_COINCIDENT) * times.length || least < MIN_STEP_S) {
       return Optional.empty();
@@ -41,7 +41,20 @@ public record SpikeGrid(double originS, double stepS) {
     return Optional.of(new SpikeGrid(centres ? firstS - stepS / 2 : firstS, stepS));
   }
 
-  private static boolean isWhole(double number) {
+  /** The shortest time between different spikes of any units, s. */
+  static double leastStepS(SpikeRecording spikes) {
+    return Arrays.stream(steps(sample(spikes))).min().orElse(Double.POSITIVE_INFINITY);
+  }
+
+  private static double[] sample(SpikeRecording spikes) {
+    return Arrays.stream(spikes.times()).limit(SAMPLE).sorted().toArray();
+  }
+
+  private static double[] steps(double[] times) {
+    return IntStream.range(1, times.length).mapToDouble(i -> times[i] - times[i - 1]).filter(step -> step > 1e-6).toArray();
+  }
+
+  static boolean isWhole(double number) {
     return Math.abs(number - Math.rint(number)) < TOLERANCE;
   }
 

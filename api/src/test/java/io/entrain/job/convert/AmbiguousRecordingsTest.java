@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings as laboratories store them, which must give the right units and rates, or a refusal that names the remedy. */
@@ -169,6 +171,39 @@ class AmbiguousRecordingsTest {
     assertSixUnits(spikes("amplitude,xy,unit,time", spike -> random.nextInt(3) + "," + random.nextDouble() + "," + spike));
     assertSixUnits(spikes("side,unit,time", spike -> side.apply(spike) + spike));
     assertSixUnits(spikes("trial,hand,unit,time", spike -> (int) time(spike) + "," + side.apply(spike) + spike));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5})
+  void shouldCountSpikesOnceThatAreListedTwice(int everyNth) {
+    double[] expectedHz = assertSixUnits(spikes("unit,time", spike -> spike)).numbers("rate");
+    Stream<String> again = IntStream.range(0, SPIKES.size()).filter(i -> i % everyNth == 0).mapToObj(SPIKES::get);
+
+    ConversionResult result = convert(data.table("spikes", "unit,time", Stream.concat(SPIKES.stream(), again).toList()));
+
+    assertThat(result.neurons().numbers("rate")).containsExactly(expectedHz);
+    assertThat(result.warnings()).anyMatch(each -> each.message().startsWith("repeated-spikes"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 1", "20, 1", "20, 2"})
+  void shouldKeepSpikesWhoseRoundedTimesAreEqual(double stepsPerSecond, int copies) {
+    double[] expectedHz = assertSixUnits(spikes("unit,time", spike -> spike)).numbers("rate");
+    List<String> rounded = SPIKES.stream().map(spike -> unit(spike) + "," + Math.floor(time(spike) * stepsPerSecond) / stepsPerSecond)
+        .flatMap(spike -> Collections.nCopies(copies, spike).stream()).toList();
+
+    assertThat(convert(data.table("spikes", "unit,time", rounded)).neurons().numbers("rate")).containsExactly(expectedHz);
+  }
+
+  @Test
+  void shouldLeaveOutClustersThatAreLabelledAsNoiseUnlessTheFilterNamesTheirLabels() {
+    Path file = spikes("quality,unit,time", spike -> (unit(spike) < 2 ? "noise," : "good,") + spike);
+
+    assertThat(convert(file).neurons().texts("id")).containsExactly("2", "3", "4", "5");
+    options.keepUnits("rate > 1");
+    assertThat(convert(file).neurons().rows()).isEqualTo(4);
+    options.keepUnits("quality != ''");
+    assertSixUnits(file);
   }
 
   @Test

@@ -38,10 +38,12 @@ class RecordingFormatTest {
 
   private static Conversion convert(Path source, boolean trials, String event, ReadingOptions options) {
     Optional<Path> table = trials ? Optional.of(FOLDER.resolve("trials.csv")) : Optional.empty();
+    RecordingSource recording = RecordingSource.read(source, table, options, false, ProgressListener.NONE);
+    // NumPy has also counted the cluster that is labelled as noise.
+    Optional<String> withNoise = Optional.of("quality != ''").filter(_ -> recording.recording().units().has("quality"));
     ConversionSettings settings =
-        new ConversionSettings(
-            event, Optional.of(new Window(0, 0.8)), 0.05, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of("side"), 1);
-    return RecordingSource.read(source, table, options, false, ProgressListener.NONE).convert("test", settings, ProgressListener.NONE);
+        new ConversionSettings(event, Optional.of(new Window(0, 0.8)), 0.05, SmoothingKernel.NONE, withNoise, Optional.empty(), List.of("side"), 1);
+    return recording.convert("test", settings, ProgressListener.NONE);
   }
 
   private static void assertExpected(Conversion conversion) {

@@ -8,12 +8,14 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -96,6 +98,25 @@ class SeveralReadingsTest {
     assertThat(KnownFiles.answers(() -> KnownFiles.readAlone(file, options)))
         .containsExactly("--axes trial,unit,time", "--axes unit,time,trial");
     assertThat(KnownFiles.readAlone(file, options.withAxes("unit,time")).recording().trials().count()).isEqualTo(112);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 12})
+  void shouldKeepTheFieldsOfAStructureOfTrialsWhateverItsName(int units) throws IOException {
+    Struct trials = Mat5.newStruct(1, 12);
+    for (int trial = 0; trial < 12; trial++) {
+      Cell trains = Mat5.newCell(1, units);
+      IntStream.range(0, units).forEach(unit -> trains.set(unit, SessionFiles.row(new double[] {0.1, 0.25, 0.3 + 0.01 * unit})));
+      trials.set("spike_times", trial, trains).set("choice", trial, Mat5.newScalar(trial % 2));
+    }
+    ReadingOptions byChoice =
+        ReadingOptions.DEFAULT.withIds(new Identifiers(List.of(), List.of(), List.of(), List.of("choice"), Trials.START));
+
+    Recording recording =
+        KnownFiles.readAlone(files.matlab(Map.of("rawdata", trials)), units == 12 ? byChoice.withAxes("unit,trial") : byChoice).recording();
+
+    assertThat(recording.units().rows()).isEqualTo(units);
+    assertThat(recording.trials().table().numbers("choice")).hasSize(12).startsWith(0, 1, 0);
   }
 
   @Test
