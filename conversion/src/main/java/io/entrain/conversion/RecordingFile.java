@@ -2,6 +2,8 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
+import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
@@ -10,10 +12,12 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The recording of a job. Each of its parts is read when it is first needed, and then shared by all steps of the job. Thread-safe. */
 public final class RecordingFile {
@@ -76,7 +80,28 @@ public final class RecordingFile {
   public List<SessionTrials> trials(int heldOutFold) {
     List<SessionTrials> stored = trials.get();
     AttributeTable units = session().neurons();
-    return scaledTrials.computeIfAbsent(heldOutFold, fold -> TraceScales.apply(stored, units, fold));
+    return scaledTrials.computeIfAbsent(heldOutFold, fold -> scaled(stored, units, fold));
+  }
+
+  /** The trials of all sessions, scaled for a held-out fold. Those of a single session are kept in memory. */
+  private static List<SessionTrials> scaled(List<SessionTrials> sessions, AttributeTable units, int fold) {
+    double[] all = TraceScales.of(units, fold);
+    return sessions.stream().map(session -> {
+      double[] factors = Arrays.stream(session.part().neurons()).mapToDouble(unit -> all[unit]).toArray();
+      Supplier<SpikeTrains> reader = () -> scaled(session.read(), factors);
+      return Arrays.stream(factors).allMatch(factor -> factor == 1)
+          ? session
+          : new SessionTrials(session.part(), sessions.size() == 1 ? new Lazy<>(reader) : reader);
+    }).toList();
+  }
+
+  private static SpikeTrains scaled(SpikeTrains recorded, double[] factors) {
+    List<Trial> trials = recorded.trials().stream().map(trial -> {
+      double[] counts = new double[trial.neurons().length];
+      Arrays.setAll(counts, i -> trial.count(i) * factors[trial.neurons()[i]]);
+      return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs());
+    }).toList();
+    return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), trials);
   }
 
   /** The first 64 bits of the SHA-256 of the file, in hexadecimal digits. */

@@ -2,17 +2,11 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
-import io.entrain.comparison.SessionTrials;
-import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
-import io.entrain.parallel.Lazy;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -56,26 +50,5 @@ final class TraceScales {
     return units.has(COLUMN + fold)
         ? Arrays.stream(units.numbers(COLUMN + fold)).map(factor -> factor > 0 ? factor : 1).toArray()
         : IntStream.range(0, units.rows()).mapToDouble(_ -> 1).toArray();
-  }
-
-  /** The trials of all sessions, scaled for a held-out fold. Those of a single session are kept in memory. */
-  static List<SessionTrials> apply(List<SessionTrials> sessions, AttributeTable units, int fold) {
-    double[] all = of(units, fold);
-    return sessions.stream().map(session -> {
-      double[] factors = Arrays.stream(session.part().neurons()).mapToDouble(unit -> all[unit]).toArray();
-      Supplier<SpikeTrains> reader = () -> scaled(session.read(), factors);
-      return Arrays.stream(factors).allMatch(factor -> factor == 1)
-          ? session
-          : new SessionTrials(session.part(), sessions.size() == 1 ? new Lazy<>(reader) : reader);
-    }).toList();
-  }
-
-  private static SpikeTrains scaled(SpikeTrains recorded, double[] factors) {
-    List<Trial> trials = recorded.trials().stream().map(trial -> {
-      double[] counts = new double[trial.neurons().length];
-      Arrays.setAll(counts, i -> trial.count(i) * factors[trial.neurons()[i]]);
-      return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs());
-    }).toList();
-    return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), trials);
   }
 }

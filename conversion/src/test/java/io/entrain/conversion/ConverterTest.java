@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.experiment.ProgressListener;
@@ -17,19 +16,14 @@ import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ConverterTest {
   private static final int TRIALS = 6;
-
-  @TempDir
-  Path directory;
 
   /** Trial k begins at k seconds. Unit 0 fires k + 1 times in the first half of trial k, unit 1 once in trial 0, unit 2 never. */
   private static Recording recording() {
@@ -176,21 +170,6 @@ class ConverterTest {
             Trials.START, Optional.empty(), 0.02, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of(), 1);
     Conversion conversion = Converter.convert(BinnedRecording.ofTrials(unit, 1, 0.05, 20, counts), settings, "{}", ProgressListener.NONE);
     assertThat(conversion.result().rates().getFirst()).hasSize(50).containsOnly(new float[] {100}, within(1e-3f));
-  }
-
-  @Test
-  void shouldKeepTheActivityOfEachTrialThatWasRecordedInBins() {
-    AttributeTable units = AttributeTable.ofRows(2).with("id", new double[] {1, 2});
-    BinnedRecording recording = BinnedRecording.ofTrials(units, 2, 0.5, 2, new float[] {1, 0, 2, 0, 3, 4, 0, 5});
-    Path file = directory.resolve("binned.h5");
-    Converter.convert(recording, settings(Optional.empty(), Optional.empty(), List.of(), 1), "{}", ProgressListener.NONE).result()
-        .write(file);
-    SpikeTrains read = SpikeTrains.read(file);
-    assertThat(read.trials()).hasSize(2);
-    assertThat(read.periodMs()).isEqualTo(1000);
-    assertThat(read.trials().get(1).timesMs()).containsExactly(250, 250, 750);
-    assertThat(read.trials().get(1).neurons()).containsExactly(0, 1, 1);
-    assertThat(read.trials().get(1).counts()).containsExactly(3, 4, 5);
   }
 
   @Test

@@ -62,6 +62,27 @@ class RecordingNotesTest {
   }
 
   @Test
+  void shouldCountADifferenceBetweenConditionsAsSignal() {
+    SplittableRandom random = new SplittableRandom(1);
+    double[] times = IntStream.range(0, UNITS * 20).boxed().flatMapToDouble(i -> random.doubles(25).map(x -> 2 * (i % 20) + x).sorted())
+        .toArray();
+    AttributeTable trials = AttributeTable.ofRows(39).with(Trials.START, IntStream.range(0, 39).asDoubleStream().toArray())
+        .with("laser", IntStream.range(0, 39).mapToDouble(trial -> (trial + 1) % 2).toArray());
+    int[] offsets = IntStream.rangeClosed(0, UNITS).map(unit -> unit * 20 * 25).toArray();
+    ConversionSettings byLaser = new ConversionSettings(
+        Trials.START, Optional.of(new Window(0, 1)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of("laser"), 1);
+
+    Conversion conversion = Converter.convert(
+        new SpikeRecording(units, new Trials(trials), times, offsets), byLaser, "{\"settings\": {\"align\": \"start_time\"}}",
+        ProgressListener.NONE);
+    Path file = directory.resolve("session.h5");
+    conversion.result().write(file);
+
+    assertThat(conversion.trialsOfTask()).containsExactly(19, 20);
+    assertThat(RecordingNotes.of(conversion.result(), file, _ -> Optional.empty())).noneMatch(note -> note.contains("is signal"));
+  }
+
+  @Test
   void shouldSayNothingOfARecordingWithClearResponses() {
     assertThat(notes(0.8, new Window(0, 1))).isEmpty();
   }

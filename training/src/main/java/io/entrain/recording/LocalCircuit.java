@@ -1,7 +1,7 @@
 package io.entrain.recording;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.metrics.TestResults;
+import io.entrain.session.reading.AreaColumn;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -23,7 +23,7 @@ public record LocalCircuit(int[] stimulated, int[] neighbours, int cellType) {
 
   /** {@code observed}: the neurons that were recorded in trials with the stimulation, in ascending order. */
   public static LocalCircuit of(Stimulation stimulation, int[] observed, AttributeTable neurons, CellTypes types) {
-    IntFunction<String> area = neuron -> neurons.textOr(TestResults.AREA, neuron, "");
+    IntFunction<String> area = neuron -> neurons.textOr(AreaColumn.NAME, neuron, "");
     int[] stimulated = Arrays.stream(observed).filter(stimulation::stimulates).toArray();
     int[] others = Arrays.stream(observed).filter(neuron -> !stimulation.stimulates(neuron)).toArray();
     Set<String> areas = Arrays.stream(stimulated).mapToObj(area).collect(Collectors.toSet());

@@ -8,7 +8,6 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
-import io.entrain.conversion.RecordingNotes;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.Note;
@@ -157,20 +156,5 @@ class RealSilenceTest {
                 .convert(KnownFiles.readAlone(spikes, ReadingOptions.DEFAULT), settings(10, 0.2, SmoothingKernel.NONE, Silence.UNSTATED)));
 
     assertThat(Arrays.copyOfRange(ratesHz, 15 * 10, 16 * 10)).containsOnly(new double[] {30}, within(1e-3));
-  }
-
-  @Test
-  void shouldCountADifferenceBetweenConditionsAsSignal() throws IOException {
-    RecordingSource source = read(
-        silenced(1, KnownRates.UNITS, trial -> trial % 2 == 1), KnownRates.trials().with("laser", KnownRates.ofTrials(trial -> trial % 2)));
-    ConversionSettings byLaser = new ConversionSettings(
-        "cue", Optional.of(new Window(0, 1)), 0.1, SmoothingKernel.NONE, Optional.empty(), Optional.empty(), List.of("laser"), 1);
-
-    Conversion conversion = KnownFiles.convert(source, byLaser);
-
-    assertThat(conversion.trialsOfTask()).containsExactly(20, 20);
-    Path file = files.folder().resolve("converted.h5");
-    conversion.result().write(file);
-    assertThat(RecordingNotes.of(conversion.result(), file, _ -> Optional.empty())).noneMatch(note -> note.contains("is signal"));
   }
 }
