@@ -12,10 +12,9 @@
     <module>config</module>
     <module>hdf5</module>
     <module>engine</module>
-    <module>formats</module>
+    <module>recordings</module>
     <module>training</module>
     <module>evaluation</module>
-    <module>conversion</module>
     <module>fit</module>
     <module>analysis</module>
     <module>api</module>

@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>
-      <artifactId>entrain-conversion</artifactId>
+      <artifactId>entrain-evaluation</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>
-      <artifactId>entrain-formats</artifactId>
+      <artifactId>entrain-recordings</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

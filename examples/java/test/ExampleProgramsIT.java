@@ -27,7 +27,7 @@ class ExampleProgramsIT {
 
   @Test
   void shouldFitARecording() {
-    String source = "../../conversion/src/test/resources/recordings/session.nwb";
+    String source = "../../recordings/src/test/resources/recordings/session.nwb";
     FitRecording.main(new String[] {source, folder.resolve("session.h5").toString(), folder.resolve("network").toString(), "2"});
     assertThat(folder.resolve("network/report.html")).content().contains("entrain fit my-copy ../session.h5 --fold=1 --nloops=2");
     assertThat(folder.resolve("network/perturbations")).isNotEmptyDirectory();

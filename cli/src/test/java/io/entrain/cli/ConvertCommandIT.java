@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** From a recording to a trained network. */
 class ConvertCommandIT {
-  private static final Path RECORDINGS = Path.of("../conversion/src/test/resources/recordings");
+  private static final Path RECORDINGS = Path.of("../recordings/src/test/resources/recordings");
 
   /** The filter that also keeps the cluster which is labelled as noise. */
   private static final String WITH_NOISE = "quality != ''";

@@ -25,9 +25,7 @@ class DocumentedNamesTest {
   private static final String ARCHITECTURE = "docs/explanation/architecture.md";
   private static final String CODE_TOUR = "docs/development/code-tour.md";
   private static final List<String> MODULES =
-      List.of(
-          "config", "hdf5", "engine", "formats", "training", "evaluation", "conversion", "fit", "analysis", "api", "cluster", "gpu-worker",
-          "cli");
+      List.of("config", "hdf5", "engine", "recordings", "training", "evaluation", "fit", "analysis", "api", "cluster", "gpu-worker", "cli");
   private static final Pattern PACKAGE = Pattern.compile("`(io\\.entrain[a-z.0-9]*)`");
   private static final Pattern CLASS = Pattern.compile("(?<!-)\\b(?:[A-Z][a-z]+){2,}\\b");
   /** Names in the documents that only look like classes of the modules. */

@@ -6,9 +6,13 @@
     <artifactId>entrain</artifactId>
     <version>0.9.0</version>
   </parent>
-  <artifactId>entrain-formats</artifactId>
-  <name>Entrain formats</name>
-  <description>Reads recorded sessions and tables of neurons and trials in the formats of other programs.</description>
+  <artifactId>entrain-recordings</artifactId>
+  <name>Entrain recordings</name>
+  <description>Reads recordings and tables of other programs, and cuts them into the trials and folds that fits learn.</description>
+
+  <properties>
+    <skipITs>${skipLibraryITs}</skipITs>
+  </properties>
 
   <dependencies>
     <dependency>
