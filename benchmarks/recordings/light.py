@@ -18,7 +18,7 @@ from catalog import Recording
 from fits import Fit
 
 COMMITTED = Path(__file__).with_name("light.csv")
-PV_OPTIONS = """--window 0s:1s --keep-trials "light == 'none' || light == 'cosine'" """
+PV_OPTIONS = """--window 0s:1s --drop-gaps --keep-trials "light == 'none' || light == 'cosine'" """
 PV_LEVELS = {"weak": "1.3", "medium": "1.7", "strong": "2"}
 AREAS = ("VISal", "VISam", "VISl", "VISp", "VISrl")
 SCORES = ("recorded_hz", "recorded_error_hz", "network_hz", "common_factor_hz", "explained", "common_factor_explained")

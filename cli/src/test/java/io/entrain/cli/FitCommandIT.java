@@ -181,7 +181,9 @@ class FitCommandIT {
     Path recording = temporary.resolve("imaging.npy");
     Files.write(recording, file.array());
     Path converted = temporary.resolve("session.h5");
-    CommandRun.of("convert", recording, converted, "--source-bin", "50ms", "--values", "deconvolved", "--mean-rate", 5, "--folds", 2);
+    CommandRun.succeed(
+        "convert", recording, converted, "--axes", "trial,time,unit", "--source-bin", "50ms", "--values", "deconvolved", "--mean-rate", 5,
+        "--folds", 2);
     return converted;
   }
 
