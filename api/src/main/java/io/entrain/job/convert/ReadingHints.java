@@ -72,18 +72,20 @@ public record ReadingHints(
   }
 
   /** These hints with the options that answer a {@link Question}, by their flags. */
-  ReadingHints with(Map<String, String> answers) {
+  ReadingHints with(Map<String, String> flags) {
+    Map<String, String> answers =
+        flags.keySet().stream().collect(Collectors.toMap(flag -> flag.substring(2).replace('-', '_'), flags::get));
     ReadingHints given = parse(
-        Stream.of(SourceOption.values()).filter(option -> answers.containsKey(option.flag()))
-            .collect(Collectors.toMap(option -> option, option -> answers.get(option.flag()))));
+        Stream.of(SourceOption.values()).filter(option -> answers.containsKey(option.column()))
+            .collect(Collectors.toMap(option -> option, option -> answers.get(option.column()))));
     return new ReadingHints(
-        answers.getOrDefault("--time-unit", timeUnit), samplingRate, sourceBin, answers.getOrDefault("--values", values), meanRate,
-        answers.getOrDefault("--dataset", dataset), answers.getOrDefault("--axes", axes),
-        given.firstNumber == null ? firstNumber : given.firstNumber, answers.getOrDefault("--event-time-unit", eventTimeUnit),
-        given.clockOffset == null ? clockOffset : given.clockOffset, keepSilence || answers.containsKey("--keep-silence"),
-        dropSilence || answers.containsKey("--drop-silence"), dropGaps || answers.containsKey("--drop-gaps"),
+        answers.getOrDefault("time_unit", timeUnit), samplingRate, sourceBin, answers.getOrDefault("values", values), meanRate,
+        answers.getOrDefault("dataset", dataset), answers.getOrDefault("axes", axes),
+        given.firstNumber == null ? firstNumber : given.firstNumber, answers.getOrDefault("event_time_unit", eventTimeUnit),
+        given.clockOffset == null ? clockOffset : given.clockOffset, keepSilence || answers.containsKey("keep_silence"),
+        dropSilence || answers.containsKey("drop_silence"), dropGaps || answers.containsKey("drop_gaps"),
         given.unitId.isEmpty() ? unitId : given.unitId, given.trialId.isEmpty() ? trialId : given.trialId,
-        answers.containsKey("--session-id") ? List.of(answers.get("--session-id").split(",")) : sessionId);
+        answers.containsKey("session_id") ? List.of(answers.get("session_id").split(",")) : sessionId);
   }
 
   Silence silence() {
