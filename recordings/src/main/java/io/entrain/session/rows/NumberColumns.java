@@ -64,6 +64,11 @@ public final class NumberColumns {
     return withNumbers.get(column);
   }
 
+  /** Whether the first text in a column begins with a number, as {@code 3 Hz} does. */
+  boolean hasNumberInText(int column) {
+    return firstTexts.containsKey(column) && firstTexts.get(column).text(column).matches("\\d.*");
+  }
+
   /** The values of a column as labels; empty if it has too many. */
   Optional<SpikeLabels> labels(String name, int column) {
     SpikeLabels.Builder builder = new SpikeLabels.Builder(name, false, _ -> 0);

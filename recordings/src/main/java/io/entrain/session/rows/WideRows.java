@@ -64,7 +64,9 @@ public final class WideRows {
   public Recording read(Optional<Row> status, ReadingLog log) {
     double[] times = lines.values(List.of(time), "must be a number");
     List<Integer> columns = IntStream.range(0, header.size()).filter(column -> column != time && !isIndex(column)).boxed().toList();
-    List<Integer> numbers = columns.stream().filter(column -> lines.hasNumbers(column) && !isNamed(column)).toList();
+    // A unit whose cells cannot be read must be refused, and not left out.
+    List<Integer> numbers = columns.stream()
+        .filter(column -> (lines.hasNumbers(column) || isNumbered(column) && lines.hasNumberInText(column)) && !isNamed(column)).toList();
     if (options.dataset().isPresent()) {
       List<String> chosen = ColumnNames.matching(options.dataset().get(), header);
       return read(times, columns, named(chosen.size() == 1 ? columns : numbers, chosen), true, status, log);

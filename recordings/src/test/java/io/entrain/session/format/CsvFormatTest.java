@@ -89,6 +89,11 @@ class CsvFormatTest {
   }
 
   @Test
+  void shouldRefuseAUnitWhoseCellsHaveTextAfterTheirNumbers() {
+    assertThatThrownBy(() -> read("time,Neuron1,Neuron2,Neuron3\n0,1 Hz,1,0\n0.1,0 Hz,2,1\n")).hasMessageContaining("line 2 contains '1 Hz'");
+  }
+
+  @Test
   void shouldLeaveOutColumnsWithoutNumbersBesideRates() throws IOException {
     Path file = Files.writeString(directory.resolve("r.csv"), "time,a,b,c,remarks\n0,5.5,1,,checked\n0.1,6,2.5,,\n0.2,4,3,,checked\n");
     ReadingOptions options = ReadingOptions.DEFAULT.withDataset("*").withValues(Values.RATES);
