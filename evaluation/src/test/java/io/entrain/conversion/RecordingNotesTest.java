@@ -26,7 +26,8 @@ class RecordingNotesTest {
   @TempDir
   Path directory;
 
-  private final AttributeTable units = AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
+  private final AttributeTable units =
+      AttributeTable.ofRows(UNITS).with("id", IntStream.range(0, UNITS).mapToDouble(unit -> unit).toArray());
 
   private List<String> notes(double inFirstHalf, Window window) {
     return notes(TRIALS, 1, inFirstHalf, window);

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * The activity in the windows of the trials, without the time in which units were not observed although the file does not say so: gaps in
- * all units, and units that drift in or out or were recorded in other sessions. The user must confirm such gaps. Silence that may well be real stays.
+ * all units, and units that drift in or out or were recorded in other sessions. The user must confirm such gaps.
  */
 final class Observation {
   private static final int MAX_NAMED = 10;

@@ -90,7 +90,8 @@ class CsvFormatTest {
 
   @Test
   void shouldRefuseAUnitWhoseCellsHaveTextAfterTheirNumbers() {
-    assertThatThrownBy(() -> read("time,Neuron1,Neuron2,Neuron3\n0,1 Hz,1,0\n0.1,0 Hz,2,1\n")).hasMessageContaining("line 2 contains '1 Hz'");
+    assertThatThrownBy(() -> read("time,Neuron1,Neuron2,Neuron3\n0,1 Hz,1,0\n0.1,0 Hz,2,1\n"))
+        .hasMessageContaining("line 2 contains '1 Hz'");
   }
 
   @Test

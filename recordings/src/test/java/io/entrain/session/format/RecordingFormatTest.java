@@ -42,7 +42,8 @@ class RecordingFormatTest {
     // NumPy has also counted the cluster that is labelled as noise.
     Optional<String> withNoise = Optional.of("quality != ''").filter(_ -> recording.recording().units().has("quality"));
     ConversionSettings settings =
-        new ConversionSettings(event, Optional.of(new Window(0, 0.8)), 0.05, SmoothingKernel.NONE, withNoise, Optional.empty(), List.of("side"), 1);
+        new ConversionSettings(
+            event, Optional.of(new Window(0, 0.8)), 0.05, SmoothingKernel.NONE, withNoise, Optional.empty(), List.of("side"), 1);
     return recording.convert("test", settings, ProgressListener.NONE);
   }
 
