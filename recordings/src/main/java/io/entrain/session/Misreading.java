@@ -79,7 +79,7 @@ public final class Misreading {
     if (!(recording instanceof SpikeRecording spikes)) {
       double binWidthS = ((BinnedRecording) recording).binWidthS();
       return finding(
-          binWidthS > LONGEST_BIN_S, "time-unit",
+          binWidthS >= LONGEST_BIN_S, "time-unit",
           "the bins would be %.4g s long; if their times are milliseconds, say so with --time-unit ms, or else with --time-unit s",
           binWidthS);
     }

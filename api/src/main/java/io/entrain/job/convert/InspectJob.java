@@ -99,7 +99,11 @@ public final class InspectJob {
       RuntimeException e = Readings.listedIn(refusal, answers -> summary(path, hints.with(answers)));
       if (RecordingFormat.isTable(path)) {
         AttributeTable table = tableOr(e, path, note);
-        return Trials.areIn(table) ? new Table(Trials.of(table, 1).table(), true, e) : new Table(table, false, e);
+        if (Trials.areIn(table)) {
+          return new Table(Trials.of(table, 1).table(), true, e);
+        } else if (Readings.in(e).filter(readings -> !readings.possible().isEmpty()).isEmpty()) {
+          return new Table(table, false, e);
+        }
       }
       Optional<FileContent> other = FileContent.of(path);
       if (other.isEmpty() && e instanceof DataFileException) {

@@ -45,10 +45,6 @@ public record Identifiers(List<String> unit, List<String> trial, List<String> se
     return new Identifiers(unit, columns, session, conditions, alignment);
   }
 
-  public Identifiers withSession(List<String> columns) {
-    return new Identifiers(unit, trial, columns, conditions, alignment);
-  }
-
   /** Returns the position of a column that an option names. */
   public static int indexOf(String option, String wanted, List<String> names) {
     return IntStream.range(0, names.size())

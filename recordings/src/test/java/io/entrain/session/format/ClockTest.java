@@ -81,6 +81,14 @@ class ClockTest {
   }
 
   @Test
+  void shouldAskForTheUnitOfATimeAxisWithStepsOfOne() {
+    Path file =
+        files.write(counts("counts").doubles("time", Arrays.stream(bins(0)).map(time -> Math.rint(100 * time)).toArray()), "one.h5");
+
+    assertThat(KnownFiles.answers(() -> files.read(file))).contains("--time-unit s", "--time-unit ms --event-time-unit s");
+  }
+
+  @Test
   void shouldRefuseALengthOfBinsThatContradictsTheTimeAxis() {
     Path file = files.write(counts("counts").doubles("time", bins(0)), "counts.h5");
 
