@@ -39,7 +39,7 @@ class StudyLayoutsIT {
       List.of("trial,time,unit", "trial,unit,time", "time,trial,unit", "time,unit,trial", "unit,trial,time", "unit,time,trial");
 
   /** What a file of arrays may have besides its activity. */
-  private enum Description {
+  enum Description {
     TRIALS, UNITS, TIMES, NAME
   }
 
@@ -83,9 +83,9 @@ class StudyLayoutsIT {
   }
 
   static Stream<Arguments> arrays() {
-    List<Set<Description>> subsets = IntStream.range(0, 1 << Description.values().length)
-        .mapToObj(bits -> Stream.of(Description.values()).filter(each -> (bits >> each.ordinal() & 1) == 1).collect(Collectors.toSet()))
-        .toList();
+    List<Description> all = List.of(Description.values());
+    List<Set<Description>> subsets = IntStream.range(0, 1 << all.size())
+        .mapToObj(bits -> all.stream().filter(each -> (bits >> all.indexOf(each) & 1) == 1).collect(Collectors.toSet())).toList();
     return ORDERS.stream().flatMap(order -> subsets.stream().map(subset -> Arguments.of(order, subset)));
   }
 
