@@ -136,6 +136,8 @@ class RecordingsTest(unittest.TestCase):
         expected = self.convert(frame, window, values="counts").rates_hz
         frame.time_support.start = np.array([-0.001])
         np.testing.assert_array_equal(self.convert(frame, window, values="counts").rates_hz, expected)
+        np.savez(self.folder / "saved.npz", type=["TsdFrame"], t=frame.t, d=frame.d, start=[-0.001], end=frame.time_support.end)
+        np.testing.assert_array_equal(self.convert(self.folder / "saved.npz", window).rates_hz, expected)
 
     def test_takes_one_series_of_times_as_one_unit(self) -> None:
         times = session()[100]

@@ -136,7 +136,7 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     int bins = axes.length(Axes.TIME, array.shape());
     Optional<BinTimes> times = Optional.empty();
     if (stored.isPresent() && stored.get().fits(bins)) {
-      times = stored.get().read(bins, pynapple.isPresent() ? pynapple.get().timeSupport()[0][0] : 0, options, log);
+      times = stored.get().read(bins, pynapple.isPresent(), options, log);
     } else {
       stored.ifPresent(time -> log.leaveOut(time.array().name(), "it does not have a time for each of the " + bins + " bins"));
     }

@@ -170,7 +170,7 @@ final class RowBins {
     }
     options.axes().ifPresent(_ -> log.note("--axes has no effect: the columns of the table name the units and the times"));
     BinTimes given = options.binWidthS().map(widthS -> axis.withWidth(widthS, bins, time, log)).orElse(axis);
-    BinTimes found = given.beginnings(time, 0, log);
+    BinTimes found = given.beginnings(time, log);
     BinnedRecording recording = new BinnedTable(name, new long[] {parts(), bins, units.rows()}, values)
         .recording(units, Trials.none(), found.segments(), options.withBin(found.binWidthS()).withAxes("trial,time,unit"), log);
     return trials.trials().count() == 0 ? recording : recording.with(trials.trials());

@@ -60,9 +60,9 @@ public record StoredTimeAxis(NamedArray array) {
   /**
    * Reads the times of the bins; empty if the vector only counts them.
    *
-   * @param originS a time at which a bin would begin; times that are half a bin later are those of the centres
+   * @param centres whether the format says that the times are those of the centres of the bins
    */
-  public Optional<BinTimes> read(int bins, double originS, ReadingOptions options, ReadingLog log) throws IOException {
+  public Optional<BinTimes> read(int bins, boolean centres, ReadingOptions options, ReadingLog log) throws IOException {
     double unit = secondsPerUnit(options);
     double[] times = Arrays.stream(array.numbers()).limit(bins).map(time -> time * unit).toArray();
     BinTimes stored = isStart()
@@ -73,6 +73,9 @@ public record StoredTimeAxis(NamedArray array) {
     }
     options.samplingHz().ifPresent(_ -> log.note("--sampling-rate has no effect: the times of the bins are those of " + array.name()));
     BinTimes found = options.binWidthS().map(given -> stored.withWidth(given, bins, array.name(), log)).orElse(stored);
-    return Optional.of(array.length() == bins ? found.beginnings(array.last(), originS, log) : found);
+    if (centres) {
+      return Optional.of(found.fromCentres());
+    }
+    return Optional.of(array.length() == bins ? found.beginnings(array.last(), log) : found);
   }
 }

@@ -126,20 +126,25 @@ public record BinTimes(double binWidthS, Segments segments) {
     }
   }
 
-  /** Whether the times lie in the middle between multiples of the bin width, counted from an origin. */
-  public boolean areOffsetByHalfABin(double originS) {
-    double phase = (segments.startS()[0] - originS) / binWidthS;
+  /** Whether the times lie in the middle between multiples of the bin width. */
+  public boolean areOffsetByHalfABin() {
+    double phase = segments.startS()[0] / binWidthS;
     return Math.abs(phase - Math.floor(phase) - 0.5) < 1e-3;
   }
 
   /** These bins half a bin earlier, if the name of the times or their offset says that they are the centres. */
-  public BinTimes beginnings(String name, double originS, ReadingLog log) {
+  public BinTimes beginnings(String name, ReadingLog log) {
     boolean named = Spelling.of(name).words().stream().anyMatch(word -> word.startsWith("cent"));
-    if (!named && !areOffsetByHalfABin(originS)) {
+    if (!named && !areOffsetByHalfABin()) {
       return this;
     } else if (!named) {
       log.note(name + " is offset by half a bin from a multiple of the bin width, so its times are taken as the centres of the bins");
     }
+    return fromCentres();
+  }
+
+  /** The bins whose centres these times are. */
+  public BinTimes fromCentres() {
     return new BinTimes(binWidthS, mapped(time -> Math.rint((time - binWidthS / 2) * 1e9) / 1e9));
   }
 

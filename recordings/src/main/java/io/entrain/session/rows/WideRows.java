@@ -177,8 +177,8 @@ public final class WideRows {
     BinTimes stored = BinTimes.of(file, timesS, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unitS, log);
     BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, times.length, header.get(time), log)).orElse(stored);
     if (Meaning.BIN_TIME.fits(header.get(time)) && !Meaning.SPIKE_TIME.fits(header.get(time))) {
-      bins = bins.beginnings(header.get(time), 0, log);
-    } else if (bins.areOffsetByHalfABin(0) && options.trials().clockOffset().isEmpty()) {
+      bins = bins.beginnings(header.get(time), log);
+    } else if (bins.areOffsetByHalfABin() && options.trials().clockOffset().isEmpty()) {
       throw Question.refusal(
           header.get(time) + " is offset by half a bin, so it may have the centres of the bins, or their beginnings; say which with "
               + "--clock-offset",
