@@ -46,7 +46,7 @@ def table_file(name: str, changes: Mapping[str, Any], network: Path) -> Iterator
         raise EntrainError(f"{given[0] if periods else 'during_s'}: is empty, so there is nothing to scan")
     with folder_for_arguments() as folder:
         file = Path(folder) / f"{name}.csv"
-        with file.open("w", encoding="utf-8", newline="") as target:
+        with file.open("w", encoding="utf-8-sig", newline="") as target:
             csv.writer(target).writerows([(given[0], "from", "to"), *((text, *period) for text in texts for period in periods)])
         yield file
 

@@ -177,7 +177,7 @@ def _save_columns(table: Mapping[str, Any], file: Path) -> Path:
     if len({len(cells) for cells in columns.values()}) > 1:
         lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
         raise EntrainError(f"{file.stem}: all columns must be equally long; they are {lengths}")
-    with file.open("w", encoding="utf-8", newline="") as target:
+    with file.open("w", encoding="utf-8-sig", newline="") as target:
         rows = csv.writer(target)
         rows.writerow(columns)
         rows.writerows(zip(*columns.values()))
