@@ -1,7 +1,7 @@
 """One fit to a recording of a teacher, made as the manual says."""
 
 import json
-import shutil
+import os
 import subprocess
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -10,10 +10,13 @@ from typing import Any
 
 from network import WINDOW_MS
 
+# The number of scored trials has no effect on the weights.
+FEW_TEST_TRIALS = "-Dentrain.fit.design=max_test_trials=50"
+
 
 @dataclass(frozen=True)
 class Case:
-    """light: the kind of perturbation trials in the recording: "none", "silencing" of area A, or "two" stimulations."""
+    """light: the kind of perturbation trials in the recording: "none", "silencing" or "dimming" of area A, or "two" stimulations."""
 
     teacher: str
     seed: int
@@ -28,7 +31,8 @@ class Case:
 
     def run(self, *words: object) -> list[dict[str, Any]]:
         command = [str(self.entrain), *map(str, words), "--output", "json"]
-        done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
+        environment = os.environ if self.light == "two" else os.environ | {"ENTRAIN_JAVA_OPTS": FEW_TEST_TRIALS}
+        done = subprocess.run(command, cwd=self.folder, env=environment, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             raise RuntimeError(f"{self.folder}: {' '.join(command)}: {done.stderr}")
         return [json.loads(line) for line in done.stdout.splitlines()]
@@ -43,13 +47,12 @@ class Case:
     def perturb(self, *options: str) -> list[dict[str, Any]]:
         return self.run("perturb", "network", *options, "-n", 20, "--threads", 1, "--no-plot")
 
-    def stored(self, measure: Callable[["Case"], dict[str, Any]]) -> dict[str, Any]:
-        """The result, which is measured in an empty folder unless it is stored."""
-        file = self.folder / "result.json"
+    def stored(self, name: str, measure: Callable[["Case"], Any]) -> Any:
+        """What a step has measured. It is kept in the folder, so that no step runs twice."""
+        file = self.folder / f"{name}.json"
         if not file.exists():
-            shutil.rmtree(self.folder, ignore_errors=True)
-            self.folder.mkdir(parents=True)
+            self.folder.mkdir(parents=True, exist_ok=True)
             file.with_suffix(".tmp").write_text(json.dumps(measure(self)))
             file.with_suffix(".tmp").replace(file)
-            print("done:", self.folder.name, flush=True)
-        return dict(json.loads(file.read_text()))
+            print("done:", self.folder.name, name, flush=True)
+        return json.loads(file.read_text())

@@ -7,7 +7,7 @@ from typing import Optional
 import h5py
 import numpy as np
 
-from network import PERTURBED_MS, WINDOW_MS, Array, Network, Perturbation
+from network import WINDOW_MS, Array, Network, Perturbation
 
 AREAS = "ABC"
 TRIALS = 300
@@ -33,8 +33,9 @@ def count(network: Network, spikes: tuple[Array, Array], edges_ms: Array) -> Arr
 def record(network: Network, folder: Path, lights: dict[str, Perturbation]) -> Recording:
     """Writes session.h5 and stimulations.csv for 'entrain convert'. The last trials have the lights."""
     random = np.random.default_rng(network.seed)
-    names = ["off"] * TRIALS + [name for name in lights for _ in range(LIGHT_TRIALS)]
-    sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in [TRIALS] + [LIGHT_TRIALS] * len(lights)])
+    dark = network.trials or TRIALS
+    names = ["off"] * dark + [name for name in lights for _ in range(LIGHT_TRIALS)]
+    sides = np.concatenate([random.permutation(np.resize([1, -1], trials)) for trials in [dark] + [LIGHT_TRIALS] * len(lights)])
     trials = [network.trial(number, side, WINDOW_MS[1], lights.get(names[number])) for number, side in enumerate(sides)]
     with (folder / "stimulations.csv").open("w") as table:
         print("name,trials,units,from,to", file=table)
@@ -56,16 +57,13 @@ def record(network: Network, folder: Path, lights: dict[str, Perturbation]) -> R
         for name, values in texts.items():
             session.create_dataset(name, data=values.tolist(), dtype=h5py.string_dtype())
     edges = np.arange(WINDOW_MS[0], WINDOW_MS[1] + BIN_MS / 2, BIN_MS)
-    return Recording(np.array([count(network, trial, edges) for trial in trials[:TRIALS]]), sides[:TRIALS])
+    return Recording(np.array([count(network, trial, edges) for trial in trials[:dark]]), sides[:dark])
 
 
-def rates(network: Network, perturbation: Optional[Perturbation] = None) -> tuple[Array, Array]:
-    """The rate of each recorded neuron in new trials, Hz: at the time of the perturbations, and in the whole window."""
-    trials = [network.trial(10 * TRIALS + trial, (-1) ** trial, WINDOW_MS[1], perturbation) for trial in range(TRUTH_TRIALS)]
-    during, throughout = (
-        np.mean([count(network, spikes, np.array(period))[0] for spikes in trials], axis=0) * 1000 / (period[1] - period[0])
-        for period in (PERTURBED_MS, WINDOW_MS))
-    return during, throughout
+def rates(network: Network, period_ms: tuple[float, float], number: int, perturbation: Optional[Perturbation] = None) -> Array:
+    """The rate of each recorded neuron in a period of this number of new trials, Hz."""
+    trials = (network.trial(10 * TRIALS + trial, (-1) ** trial, period_ms[1], perturbation) for trial in range(number))
+    return np.asarray(np.mean([count(network, spikes, np.array(period_ms))[0] for spikes in trials], axis=0) * 1000 / np.ptp(period_ms))
 
 
 def final_selectivity(network: Network, perturbation: Optional[Perturbation] = None) -> Array:

@@ -79,6 +79,8 @@ class Network:
         # Each input is a matrix with the currents of all neurons for each of its signals.
         self.inputs: list[tuple[Array, Signal]] = []
         self.recorded = np.arange(self.size)
+        # The number of trials without light that are recorded; None: the usual one.
+        self.trials: Optional[int] = None
 
     def by_type(self, excitatory: float, inhibitory: float) -> Array:
         return np.where(self.is_excitatory, excitatory, inhibitory).astype(float)

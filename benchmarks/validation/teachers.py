@@ -4,7 +4,7 @@ from typing import Callable, Sequence
 
 import numpy as np
 
-from network import ROW_MS, Array, Network
+from network import BEGIN_MS, ROW_MS, WINDOW_MS, Array, Network
 
 UNITS_PER_AREA = 75
 A, B, C = 0, 1, 2
@@ -126,6 +126,11 @@ def project(network: Network, source: int, target: int, strength: float = 1, ont
     network.cell["rest"][receivers] -= 3 * strength
 
 
+def inhibit(network: Network, source: int, target: int, strength: float = 1) -> None:
+    network.connect(network.inhibitory(source), network.excitatory(target), 12, 400 * strength, 0.7)
+    network.cell["rest"][network.excitatory(target)] += 3 * strength
+
+
 def relay(seed: int, size: int = 120, forward: float = 1, backward: float = 0, units: Sequence[int] = (UNITS_PER_AREA,) * 2) -> Network:
     network = cortex(seed, size)
     for source, target, strength in ((A, B, forward), (B, A, backward)):
@@ -151,22 +156,20 @@ def inhibiting(seed: int, directly: bool) -> Network:
     """A inhibits B: through the inhibitory neurons of B, or by its own."""
     network = cortex(seed)
     if directly:
-        network.connect(network.inhibitory(A), network.excitatory(B), 12, 400, 0.7)
-        network.cell["rest"][network.excitatory(B)] += 3
+        inhibit(network, A, B)
     else:
         project(network, A, B, 0.1, 400)
     add_cue(network, network.area == A, 2, 2, 2.5)
     return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
-def with_delayed_input(network: Network, currents: Array, draw: Callable[[np.random.Generator, int], Course], delay_ms: float) -> Network:
+def add_delayed_input(network: Network, currents: Array, draw: Callable[[np.random.Generator, int], Course], delay_ms: float) -> None:
     """Adds a signal that reaches the excitatory neurons of A, and those of B later. It has another time course in each trial."""
     def signals(random: np.random.Generator, side: int, ms: Array) -> Array:
         course = draw(random, side)
         return np.vstack([course(ms), course(ms - delay_ms)])
 
     network.add_input(np.vstack([currents * network.is_excitatory * (network.area == area) for area in (A, B)]), signals)
-    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
 def latency(seed: int) -> Network:
@@ -176,7 +179,8 @@ def latency(seed: int) -> Network:
         return lambda ms: np.asarray((1 + 0.3 * side) * onset(ms - start) * (ms < start + 300))
 
     network = cortex(seed)
-    return with_delayed_input(network, 3 + 2 * network.normal(), stimulus, 30)
+    add_delayed_input(network, 3 + 2 * network.normal(), stimulus, 30)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
 def rhythm(seed: int, carries_cue: bool) -> Network:
@@ -188,7 +192,8 @@ def rhythm(seed: int, carries_cue: bool) -> Network:
     network = cortex(seed)
     if not carries_cue:
         add_cue(network, network.area >= A, 2, 2, 2.5)
-    return with_delayed_input(network, 1.5 + 0.75 * network.normal(), wave, 20)
+    add_delayed_input(network, 1.5 + 0.75 * network.normal(), wave, 20)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
 
 
 def hidden_driver(seed: int) -> Network:
@@ -230,6 +235,52 @@ def own_equations(seed: int) -> Network:
     return network
 
 
+def several_signals(seed: int) -> Network:
+    """The areas are not connected. Four fast signals, each with a mean response of its own, reach A, and B 20 ms later."""
+    def signal(number: int) -> Callable[[np.random.Generator, int], Course]:
+        def draw(random: np.random.Generator, side: int) -> Course:
+            times = np.arange(BEGIN_MS - 2 * ROW_MS, WINDOW_MS[1], ROW_MS) + ROW_MS / 2
+            response = (1.5 + 0.75 * side * (-1) ** number) * np.exp(-0.5 * ((times - 150 - 250 * number) / 150) ** 2)
+            values = response + ornstein_uhlenbeck(random, len(times), 10)
+            return lambda ms: np.interp(ms, times, values)
+
+        return draw
+
+    network = cortex(seed)
+    for number in range(4):
+        add_delayed_input(network, 0.4 + 1.2 * network.normal(), signal(number), 20)
+    return network.record(UNITS_PER_AREA, UNITS_PER_AREA)
+
+
+def mixed(seed: int) -> Network:
+    """The seed draws the projections in both directions, the shared input, and the sizes of the areas and of the recording."""
+    choose = np.random.default_rng([seed, 2])
+    network = cortex(seed, int(choose.choice([120, 400, 400])))
+    forward, backward = choose.choice(["none", "exciting", "onto inhibitory", "inhibiting"], 2, p=[0.3, 0.4, 0.15, 0.15])
+    for source, target, projection in ((A, B, forward), (B, A, backward)):
+        strength = choose.uniform(0.3, 1)
+        if projection == "exciting":
+            strength *= 0.6 if forward == backward else 1  # a stronger loop would run away
+            project(network, source, target, strength, 100 * strength)
+        elif projection == "onto inhibitory":
+            project(network, source, target, 0.05, 500 * strength)
+        elif projection == "inhibiting":
+            inhibit(network, source, target, strength)
+    add_cue(network, (network.area == A) | (choose.random() < 0.6), 2, 2, 2.5)
+    with_arousal(network, choose.uniform(0.3, 1.2))
+    if choose.random() < 0.5:
+        tau_ms, delay_ms = choose.uniform(30, 100), ROW_MS * choose.integers(-2, 3)
+
+        def fluctuation(random: np.random.Generator, _: int) -> Course:
+            times = np.arange(BEGIN_MS - 2 * ROW_MS, WINDOW_MS[1] + 2 * ROW_MS, ROW_MS) + ROW_MS / 2
+            values = ornstein_uhlenbeck(random, len(times), tau_ms)
+            return lambda ms: np.interp(ms, times, values)
+
+        add_delayed_input(network, choose.uniform(0.5, 1.2) * (1 + 0.7 * network.normal()), fluctuation, delay_ms)
+    network.trials = int(choose.choice([100, 200, 300]))
+    return network.record(*map(int, choose.choice([15, 30, 60], 2)))
+
+
 TEACHERS: dict[str, Callable[[int], Network]] = {
     "own-equations": own_equations,
     "relay-full": lambda seed: relay(seed, size=60),
@@ -252,4 +303,6 @@ TEACHERS: dict[str, Callable[[int], Network]] = {
     "latency": latency,
     "rhythm": lambda seed: rhythm(seed, carries_cue=False),
     "rhythm-cue": lambda seed: rhythm(seed, carries_cue=True),
+    "several-signals": several_signals,
+    "mixed": mixed,
 }
