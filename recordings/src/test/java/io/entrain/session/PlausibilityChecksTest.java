@@ -3,6 +3,7 @@ package io.entrain.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.session.reading.Misreading;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

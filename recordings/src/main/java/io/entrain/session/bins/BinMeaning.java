@@ -1,8 +1,8 @@
 package io.entrain.session.bins;
 
 import io.entrain.config.ConfigException;
-import io.entrain.session.Misreading;
 import io.entrain.session.reading.Axes;
+import io.entrain.session.reading.Misreading;
 import io.entrain.session.reading.PossibleAxes;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;

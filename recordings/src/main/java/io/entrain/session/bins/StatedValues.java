@@ -1,8 +1,8 @@
 package io.entrain.session.bins;
 
 import io.entrain.session.Meaning;
-import io.entrain.session.Misreading.Assumed;
 import io.entrain.session.Spelling;
+import io.entrain.session.reading.Misreading.Assumed;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;

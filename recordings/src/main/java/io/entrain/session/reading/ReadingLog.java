@@ -1,7 +1,7 @@
 package io.entrain.session.reading;
 
-import io.entrain.session.Misreading.Assumed;
 import io.entrain.session.Note;
+import io.entrain.session.reading.Misreading.Assumed;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;

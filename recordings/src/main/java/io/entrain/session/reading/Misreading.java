@@ -1,9 +1,12 @@
-package io.entrain.session;
+package io.entrain.session.reading;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.linalg.Quantiles;
+import io.entrain.session.BinnedRecording;
 import io.entrain.session.PlausibilityChecks.Finding;
-import io.entrain.session.reading.Question;
+import io.entrain.session.Recording;
+import io.entrain.session.SpikeRecording;
+import io.entrain.session.Trials;
 import io.entrain.session.reading.Question.Answer;
 import java.util.ArrayList;
 import java.util.Arrays;
