@@ -451,7 +451,7 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    network minus denoised baseline: +0.2 ± 0.5 points
+    network minus denoised baseline: +0.2 ± 0.6 points
     noise-corrected R² 99.2 % (baseline 96.5 %, denoised baseline 99.1 %)
     """
     given: Dict[str, object] = {
