@@ -136,6 +136,20 @@ class ConvertCommandIT {
     converted(first, "again.h5", anew + " --folds=2");
   }
 
+  @Test
+  void shouldNotTakeTheStimulatedTrialsOfAConvertedRecordingForUndisturbedOnes() throws IOException {
+    Path example = temporary.resolve("example.h5");
+    CommandRun.succeed("example", example);
+    String light = "name,trials,units,from,to\nlight,light == 'on',area == 'A',100ms,400ms\n";
+    String again = "--align=tone --window=0s:0.5s --by=side";
+    try (Hdf5File dark = Hdf5File.open(converted(example, "dark.h5", again));
+        Hdf5File all = Hdf5File
+            .open(converted(example, "all.h5", again + " --stimulations=" + Files.writeString(temporary.resolve("light.csv"), light)))) {
+      assertThat(dark.doubles("trials/start")).hasSize(150);
+      assertThat(all.doubles("trials/start")).hasSize(190);
+    }
+  }
+
   private Path converted(Path source, String name, String options) {
     CommandRun.succeed(
         Stream.concat(Stream.of("convert", source, temporary.resolve(name)), Stream.of(options.strip().split(" (?=--)"))).toArray());

@@ -58,6 +58,11 @@ final class StimulatedGroups {
    * @throws ConfigException if a stimulation has no trials
    */
   void dropUnknown(Choice choice) {
+    for (int trial : choice.kept()) {
+      if (ofTrial[trial] < 0 && !trials.table().textOr(Trials.RECORDED_STIMULATION, trial, "").isEmpty()) {
+        choice.drop(trial, "neurons were stimulated (--stimulations describes such trials)");
+      }
+    }
     for (int stimulation = 0; stimulation < stimulations.size(); stimulation++) {
       boolean any = false;
       for (int trial : choice.kept()) {

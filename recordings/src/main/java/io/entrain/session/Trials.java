@@ -29,6 +29,9 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   /** Column of a converted recording that keeps the user's column {@code task}, whose place the numbers of the conditions take. */
   public static final String RECORDED_TASK = "recorded_task";
 
+  /** Column with the stimulation that an earlier conversion knew of a trial; empty if it was undisturbed. */
+  public static final String RECORDED_STIMULATION = "recorded_stimulation";
+
   /** Share of the trials in which a time must be in its trial for a reading of it to be believed. */
   private static final double MOST = 0.9;
   /** With fewer different times of an event, a 0 may be one of them. */

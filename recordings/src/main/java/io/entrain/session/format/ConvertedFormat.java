@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -57,14 +58,11 @@ final class ConvertedFormat implements RecordingFormat {
       int[] used = IntStream.range(0, all.rows()).filter(row -> all.number(TASK, row) > 0).toArray();
       int[] trialOfStored = IntStream.range(0, used.length).boxed()
           .sorted(Comparator.comparingDouble(trial -> all.number(TASK, used[trial]))).mapToInt(trial -> trial).toArray();
-      Trials trials = trials(file).select(used);
+      Trials trials = withStimulations(file, trials(file)).select(used);
       double startS = file.number("/", "start_s");
       double[] zerosS = trials.event(settings(file).path("align").asText(Trials.START));
       double[] windowsS = Arrays.stream(zerosS).map(zero -> zero + startS).toArray();
       AttributeTable units = AttributeDatasets.read(file, "neurons", (int) file.shape("rates")[2]).without("rate").without("observed");
-      if (file.exists("stimulation/task")) {
-        log.leaveOut("stimulation", "give --stimulations again, or the stimulated trials count as any others");
-      }
       return file.exists(RATES)
           ? bins(file, units, trials, windowsS, trialOfStored)
           : spikes(file, units, apart(file, trials, windowsS), windowsS, trialOfStored);
@@ -77,6 +75,18 @@ final class ConvertedFormat implements RecordingFormat {
     return new Trials(
         table.has(Trials.RECORDED_TASK) ? table.with(TASK, table.texts(Trials.RECORDED_TASK).toArray(String[]::new)) : table,
         settings(file).path("time_unit_s").asDouble(1));
+  }
+
+  /** Marks the stimulated trials, so that they cannot pass for undisturbed ones. */
+  private static Trials withStimulations(Hdf5File file, Trials trials) {
+    if (!file.exists("stimulation/task")) {
+      return trials;
+    }
+    List<Integer> tasks = Arrays.stream(file.ints("stimulation/task")).boxed().toList();
+    List<String> names = file.texts("stimulation/name");
+    String[] ofTrials = Arrays.stream(table(file).numbers(TASK)).mapToInt(task -> tasks.indexOf((int) task))
+        .mapToObj(index -> index < 0 ? "" : names.get(index)).toArray(String[]::new);
+    return new Trials(trials.table().with(Trials.RECORDED_STIMULATION, ofTrials), trials.secondsPerUnit());
   }
 
   private static AttributeTable table(Hdf5File file) {
