@@ -96,7 +96,7 @@ public final class PerturbationTrials {
     }).filter(light -> light.tasks.size() >= MIN_CONDITIONS * conditions.length).toList());
   }
 
-  /** {@code group}: with neurons of this session only. */
+  /** {@code group}: all of its neurons were recorded in these trials. */
   EffectVerdict judge(Question question, GroupEffect group) {
     if (stimulations.stream().noneMatch(stimulation -> hasNeuronsOf(question, stimulation))) {
       return EffectVerdict.of(group, Reason.NO_TRIALS);
@@ -109,7 +109,7 @@ public final class PerturbationTrials {
     return verdict.orElse(EffectVerdict.of(group, Reason.NO_TRIALS));
   }
 
-  /** How many trials would determine the effect on a group of this session; 0 if its trials do not tell. */
+  /** How many trials would determine the effect on a group; 0 if the undisturbed trials give no estimate. */
   int trialsNeeded(Question question, GroupEffect group) {
     return rates(question, group).map(GroupRates::trialsNeeded).orElse(0);
   }

@@ -74,7 +74,7 @@ class PerturbationTrialsTest {
     return new GroupEffect("B", IntStream.range(5, 10).toArray(), RATE_HZ, new Estimate(changeHz, 0.1), List.of(), List.of(), Map.of());
   }
 
-  /** Light that leaves no spike has no variance of its own, so all the error is that of the undisturbed trials. */
+  /** If the light silences B completely, its rate has a variance of 0, so only the control trials contribute to the standard error. */
   @Test
   void shouldContainTheTruthInNineteenOfTwentyRecordings() {
     for (Light light : List.of(HALVING, new Light(0, 0))) {
