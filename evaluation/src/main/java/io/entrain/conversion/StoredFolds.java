@@ -81,7 +81,7 @@ public final class StoredFolds {
       TrialWindows windows = TrialWindows.around(trials.event(event), new Window(0, window.toS() + moreBins * timing.binWidthS()));
       double[] startsS = Arrays.stream(trials.event(Trials.START)).filter(Double::isFinite).toArray();
       return TrialWindows.spanASession(startsS.length == used.length ? startsS : windows.zeroS(), window, 0)
-          && windows.atBorders(IntStream.range(0, used.length).toArray(), folds).length > 0;
+          && windows.atBorders(IntStream.range(0, used.length).toArray(), folds).cardinality() > 0;
     });
   }
 

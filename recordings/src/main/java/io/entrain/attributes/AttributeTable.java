@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -53,6 +55,21 @@ public final class AttributeTable implements Condition.Columns {
     return with(column, Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new));
   }
 
+  /** As {@link #with(String, String[])}, with a function that gives the cell of each row. */
+  public AttributeTable withTexts(String column, IntFunction<String> text) {
+    return with(column, IntStream.range(0, rows).mapToObj(text).toArray(String[]::new));
+  }
+
+  /** The same for numbers; NaN becomes an empty cell. */
+  public AttributeTable withNumbers(String column, IntToDoubleFunction number) {
+    return withTexts(column, row -> cell(number.applyAsDouble(row)));
+  }
+
+  /** This table with the cells of the column {@code source} in another column, too. */
+  public AttributeTable withCopy(String column, String source) {
+    return withTexts(column, texts(source)::get);
+  }
+
   /** This table with all columns of another one, which must have as many rows. */
   public AttributeTable with(AttributeTable other) {
     AttributeTable joined = this;
@@ -64,7 +81,7 @@ public final class AttributeTable implements Condition.Columns {
 
   /** This table with the same text in all cells of a column. */
   public AttributeTable withConstant(String column, String text) {
-    return with(column, Collections.nCopies(rows, text).toArray(String[]::new));
+    return withTexts(column, _ -> text);
   }
 
   /** The rows of several tables, one table after the other. A column that a table lacks is empty in its rows. */
@@ -169,6 +186,11 @@ public final class AttributeTable implements Condition.Columns {
     return text.isEmpty() ? missing : text;
   }
 
+  /** The identifier of a unit; its number, from 1, if it has none. */
+  public String id(int row) {
+    return textOr("id", row, Integer.toString(row + 1));
+  }
+
   /** The cells of a column; empty texts if there is no such column. */
   @Override
   public List<String> texts(String column) {
@@ -217,5 +239,11 @@ public final class AttributeTable implements Condition.Columns {
       matches[row] = test.test(column -> text(column, current));
     }
     return matches;
+  }
+
+  /** The rows that are {@link #matching}. */
+  public int[] rowsMatching(String option, String condition) {
+    boolean[] matches = matching(option, condition);
+    return Indices.where(rows, row -> matches[row]);
   }
 }

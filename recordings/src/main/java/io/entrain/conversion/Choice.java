@@ -1,14 +1,19 @@
 package io.entrain.conversion;
 
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
+import io.entrain.files.SafeText;
+import io.entrain.linalg.BitSets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Which units or trials are kept, and why the others are not. */
 public final class Choice {
@@ -20,13 +25,6 @@ public final class Choice {
     Arrays.fill(reasons, "");
   }
 
-  /** Drops all of so many elements. */
-  static Choice none(int count, String reason) {
-    Choice choice = new Choice(count);
-    choice.keep(new boolean[count], reason);
-    return choice;
-  }
-
   /** Takes over the decisions about some elements. {@code positions}: where each element of {@code part} is here. */
   void adopt(Choice part, int[] positions) {
     for (int i = 0; i < positions.length; i++) {
@@ -35,21 +33,30 @@ public final class Choice {
     }
   }
 
-  /** Drops an element that was kept so far. */
+  /** Drops an element, unless it was dropped before. */
   void drop(int element, String reason) {
-    if (reasons[element].isEmpty()) {
+    if (isKept(element)) {
       reasons[element] = reason;
     }
   }
 
-  /** Drops all elements that do not match a filter expression of the user. */
-  void keep(boolean[] matching, String reason) {
-    for (int element = 0; element < reasons.length; element++) {
-      if (!matching[element]) {
-        drop(element, reason);
-        excludedByUser.set(element);
-      }
+  /** Drops the elements that were kept so far and pass a test. */
+  void dropIf(IntPredicate test, String reason) {
+    for (int element : Indices.where(kept(), test)) {
+      drop(element, reason);
     }
+  }
+
+  /** Drops elements as the user wishes, so that they need no warning. */
+  void exclude(IntPredicate test, String reason) {
+    dropIf(test, reason);
+    excludedByUser.or(BitSets.of(IntStream.range(0, count()).filter(test)));
+  }
+
+  /** Drops the rows of a table that do not match a filter expression, which an option gives. */
+  void filter(AttributeTable table, String option, String condition) {
+    boolean[] matching = table.matching(option, condition);
+    exclude(row -> !matching[row], "not " + condition);
   }
 
   /** Number of elements, kept or not. */
@@ -63,7 +70,7 @@ public final class Choice {
 
   /** The elements that are kept, ascending. */
   public int[] kept() {
-    return IntStream.range(0, reasons.length).filter(this::isKept).toArray();
+    return Indices.where(count(), this::isKept);
   }
 
   /** The elements that were dropped, by reason. */
@@ -73,16 +80,16 @@ public final class Choice {
 
   private Map<String, List<Integer>> dropped(IntPredicate among) {
     Map<String, List<Integer>> dropped = new LinkedHashMap<>();
-    for (int element = 0; element < reasons.length; element++) {
-      if (!isKept(element) && among.test(element)) {
-        dropped.computeIfAbsent(reasons[element], _ -> new ArrayList<>()).add(element);
-      }
+    for (int element : Indices.where(count(), among.and(each -> !isKept(each)))) {
+      dropped.computeIfAbsent(reasons[element], _ -> new ArrayList<>()).add(element);
     }
-    return Collections.unmodifiableMap(dropped);
+    return dropped;
   }
 
-  /** As {@link #dropped()}, without the elements that a filter expression excludes. */
-  Map<String, List<Integer>> droppedUnasked() {
-    return dropped(element -> !excludedByUser.get(element));
+  /** Names the elements that were dropped although no filter expression excludes them, in one line for each reason. */
+  Stream<String> omissions(String what, IntFunction<String> name) {
+    return dropped(element -> !excludedByUser.get(element)).entrySet().stream().map(
+        reason -> "%d of %d %s dropped, %s: %s".formatted(
+            reason.getValue().size(), count(), what, reason.getKey(), SafeText.list(reason.getValue(), Conversion.MAX_NAMED, name::apply)));
   }
 }

@@ -7,7 +7,6 @@ import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;
 import io.entrain.session.Note;
 import java.util.List;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -20,26 +19,13 @@ import java.util.stream.Stream;
  * @param activityChecksum identifies the unsmoothed activity of the neurons in the trials that were used
  */
 public record Conversion(
-    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, int[] trialsOfTask, List<Note> notes,
-    String activityChecksum) {
+    ConvertedRecording result, AttributeTable units, Choice unitChoice, Choice trialChoice, List<Note> notes, String activityChecksum) {
   /** Number of dropped units or trials that a message names. */
   public static final int MAX_NAMED = 10;
 
-  public Conversion {
-    notes = List.copyOf(notes);
-  }
-
-  /** The same with other notes before its own. */
-  Conversion withNotes(List<Note> others) {
-    return new Conversion(
-        result, units, unitChoice, trialChoice, trialsOfTask, Stream.concat(others.stream(), notes.stream()).toList(), activityChecksum);
-  }
-
-  Conversion withProvenance(String provenance) {
-    ConvertedRecording other = new ConvertedRecording(
-        result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(), result.folds(), result.activity(),
-        result.stimulations(), provenance);
-    return new Conversion(other, units, unitChoice, trialChoice, trialsOfTask, notes, activityChecksum);
+  /** The number of trials of each task. */
+  public int[] trialsOfTask() {
+    return result.trialsOfTask();
   }
 
   /** The sessions that are pooled; none if the recording is a single one. */
@@ -50,18 +36,12 @@ public record Conversion(
 
   /** The identifier of a row of {@link #units}, for messages. */
   public String unitName(int unit) {
-    return SafeText.printable(units.textOr("id", unit, Integer.toString(unit + 1)));
+    return SafeText.printable(units.id(unit));
   }
 
   /** Names the units and trials that were dropped although no filter expression excludes them, in one line for each reason. */
   public List<String> omissions() {
-    return Stream.concat(omissions("units", unitChoice, this::unitName), omissions("trials", trialChoice, row -> Integer.toString(row + 1)))
+    return Stream.concat(unitChoice.omissions("units", this::unitName), trialChoice.omissions("trials", row -> Integer.toString(row + 1)))
         .toList();
-  }
-
-  private static Stream<String> omissions(String what, Choice choice, IntFunction<String> name) {
-    return choice.droppedUnasked().entrySet().stream().map(
-        reason -> reason.getValue().size() + " of " + choice.count() + " " + what + " dropped, " + reason.getKey() + ": "
-            + SafeText.list(reason.getValue(), MAX_NAMED, name::apply));
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.conversion;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.reading.Silence;
 import java.util.List;
@@ -54,5 +55,14 @@ public record ConversionSettings(
   }
 
   /** A time window, s from the event. */
-  public record Window(double fromS, double toS) {}
+  public record Window(double fromS, double toS) {
+    double lengthS() {
+      return toS - fromS;
+    }
+
+    /** The window as it is typed, such as {@code -1s:2s}. */
+    String text() {
+      return AttributeTable.cell(fromS) + "s:" + AttributeTable.cell(toS) + "s";
+    }
+  }
 }

@@ -1,134 +1,134 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
+import io.entrain.experiment.ProgressListener;
 import io.entrain.files.SpillFile;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
-import io.entrain.recording.ConvertedRecording.Timing;
-import io.entrain.recording.Stimulation;
+import io.entrain.recording.PartlyObserved;
+import io.entrain.recording.PooledActivity;
+import io.entrain.recording.RecordedActivity;
+import io.entrain.recording.TrialActivity;
+import io.entrain.recording.TrialSpikes;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * One of several sessions after its conversion. Its rates and its activity wait in a temporary file.
+ * One of several sessions after its conversion.
  *
  * @param content empty if the session is left out
  */
 record ConvertedSession(String name, Rows units, Rows trials, List<Note> notes, Optional<Content> content) {
   /** Units or trials. {@code positions}: where they are among those of all sessions. */
   record Rows(AttributeTable table, Choice choice, int[] positions) {
-    private Rows after(int others) {
+    /** The same rows after those of other sources. */
+    Rows after(int others) {
       return new Rows(table, choice, Arrays.stream(positions).map(position -> others + position).toArray());
     }
 
-    Rows withTable(AttributeTable other) {
+    Rows with(AttributeTable other) {
       return new Rows(other, choice, positions);
     }
 
-    private Rows dropped() {
+    private static Rows dropped(AttributeTable table, int[] positions) {
       AttributeTable unused = table;
-      for (String column : Stream.of(ConvertedRecording.TASK, "fold").filter(table::has).toList()) {
+      for (String column : Stream.of(ConvertedRecording.TASK, ConvertedRecording.FOLD).filter(table::has).toList()) {
         unused = unused.withConstant(column, "");
       }
-      return new Rows(unused, Choice.none(table.rows(), "their session is left out"), positions);
+      Choice none = new Choice(table.rows());
+      none.exclude(_ -> true, "their session is left out");
+      return new Rows(unused, none, positions);
     }
 
     /** Those of all sessions, in the order of their positions. */
     static Rows join(List<Rows> parts) {
       int[] positions = parts.stream().flatMapToInt(part -> Arrays.stream(part.positions)).toArray();
-      int[] order = new int[positions.length];
-      IntStream.range(0, order.length).forEach(row -> order[positions[row]] = row);
-      Choice choice = new Choice(order.length);
+      int[] all = Indices.all(positions.length);
+      Choice choice = new Choice(all.length);
       parts.forEach(part -> choice.adopt(part.choice, part.positions));
       AttributeTable table = AttributeTable.concatenate(parts.stream().map(Rows::table).toList());
-      return new Rows(table.select(order), choice, IntStream.range(0, order.length).toArray());
+      return new Rows(table.select(Indices.sortedBy(all, row -> positions[row])), choice, all);
     }
   }
 
-  /** The parts of a {@link ConvertedRecording}, with the session's own numbers of tasks. Each function returns the rates of a task. */
-  record Content(
-      List<TaskKey> keys,
-      Timing timing,
-      IntFunction<float[]> rates,
-      List<IntFunction<float[]>> fitted,
-      List<IntFunction<float[]>> heldOut,
-      Optional<StoredActivity> activity, List<Stimulation> stimulations, String activityChecksum) {}
+  /**
+   * The session as if it were converted alone. Its folds and its activity wait in a temporary file.
+   *
+   * @param keys what the trials of each of its tasks have in common
+   */
+  record Content(List<TaskKey> keys, ConvertedRecording recording, String activityChecksum) {}
 
   /** Converts a session, or leaves it out if the settings leave nothing of it. */
   static ConvertedSession of(SessionRows rows, Recording read, ConversionSettings settings, SpillFile spill) {
-    String filters = Stream.of(
-        settings.trials().stream(), settings.units().stream(),
-        settings.stimulations().stream().map(each -> each.trials() + " " + each.units())).flatMap(texts -> texts)
-        .collect(Collectors.joining(" "));
-    Recording recording =
-        read.withUnits(SessionLabels.spelledAsIn(filters, read.units()))
-            .withTrialTable(SessionLabels.spelledAsIn(filters, read.trials().table()));
-    List<Note> notes = new ArrayList<>();
+    Recording recording = SessionLabels.spelledAsIn(settings, read);
     AttributeTable table = recording.trials().table();
-    List<StimulatedTrials> stimulations = settings.stimulations().stream().filter(each -> {
-      boolean[] matching = table.matching(each.option(), each.trials());
-      return IntStream.range(0, matching.length).anyMatch(trial -> matching[trial]);
-    }).toList();
-    ConversionSettings own = settings.with(settings.window(), stimulations);
+    List<StimulatedTrials> given = settings.stimulations();
+    List<StimulatedTrials> occurring = given.stream().filter(each -> each.among(table).length > 0).toList();
+    ConversionSettings own = settings.with(settings.window(), occurring);
     try {
-      Converter converter = Converter.ofSession(Preparation.of(recording, own, notes::add), own);
-      Conversion conversion = converter.convert("", (_, _, _) -> {});
+      List<Note> notes = new ArrayList<>();
+      Converter converter = new Converter(Preparation.of(recording, own, notes::add), own, ProgressListener.NONE);
+      Conversion conversion = converter.convert("", true);
       notes.addAll(conversion.notes());
-      List<TaskKey> keys = converter.keys().stream().map(
-          key -> key.stimulation() < 0
-              ? key
-              : new TaskKey(settings.stimulations().indexOf(stimulations.get(key.stimulation())), key.values()))
-          .toList();
-      ConvertedRecording result = conversion.result();
+      List<TaskKey> keys = converter.keys().stream()
+          .map(key -> key.isStimulated() ? new TaskKey(given.indexOf(occurring.get(key.stimulation())), key.values(), 0) : key).toList();
       int[] trials = table.rows() == 0 ? new int[1] : rows.trials(); // a recording without trials has become one
       return new ConvertedSession(
           rows.name(), new Rows(conversion.units(), conversion.unitChoice(), rows.units()),
-          new Rows(result.trials(), conversion.trialChoice(), trials), notes, Optional.of(store(conversion, keys, spill)));
+          new Rows(conversion.result().trials(), conversion.trialChoice(), trials), notes,
+          Optional.of(new Content(keys, spilled(conversion.result(), spill), conversion.activityChecksum())));
     } catch (ConfigException e) {
       if (e.getCause() instanceof NothingLeft) {
-        return leftOut(rows, recording, e.getMessage());
+        return leftOut(rows, recording.units(), table, e.getMessage());
       }
       throw e;
     }
   }
 
-  private static Content store(Conversion conversion, List<TaskKey> keys, SpillFile spill) {
-    ConvertedRecording result = conversion.result();
-    Function<List<float[]>, IntFunction<float[]>> stored = tables -> spill.floats(tables.size(), tables::get);
-    return new Content(
-        keys, result.timing(), stored.apply(result.rates()), result.folds().stream().map(Fold::fitted).map(stored).toList(),
-        result.folds().stream().map(Fold::heldOut).map(stored).toList(), result.activity().map(all -> StoredActivity.of(all, spill)),
-        result.stimulations(), conversion.activityChecksum());
+  /** A copy that holds no reference to the recording from which it was computed. */
+  private static ConvertedRecording spilled(ConvertedRecording result, SpillFile spill) {
+    UnaryOperator<List<float[]>> stored = tables -> Indices.view(tables.size(), spill.floats(tables.size(), tables::get));
+    return new ConvertedRecording(
+        result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(),
+        result.folds().stream().map(fold -> new Fold(stored.apply(fold.fitted()), stored.apply(fold.heldOut()))).toList(),
+        result.activity().map(activity -> spilled(activity, spill)), result.stimulations(), "");
   }
 
-  static ConvertedSession leftOut(SessionRows rows, Recording recording, String reason) {
-    Rows units = new Rows(recording.units(), new Choice(0), rows.units());
-    Rows trials = new Rows(recording.trials().table(), new Choice(0), rows.trials());
-    return new ConvertedSession(rows.name(), units, trials, List.of(), Optional.empty()).leftOut(reason);
+  private static RecordedActivity spilled(RecordedActivity activity, SpillFile spill) {
+    return switch (activity) {
+      case TrialSpikes(var periodMs, var tasks, var folds, var counts, var trial) ->
+          new TrialSpikes(periodMs, tasks, folds, counts, spill.longs(tasks.length, trial));
+      case TrialActivity(var neurons, var binS, var tasks, var folds, var trial, var parts, var fine) -> {
+        IntFunction<float[]> stored = spill.floats(tasks.length, trial);
+        yield new TrialActivity(neurons, binS, tasks, folds, stored, parts, parts == 1 ? stored : spill.floats(tasks.length, fine));
+      }
+      case PartlyObserved(var inner, var trials, var observedMs) ->
+          new PartlyObserved(spilled(inner, spill), trials, spill.doubles(trials, observedMs));
+      case PooledActivity _ -> throw new IllegalArgumentException("a session cannot consist of sessions");
+    };
   }
 
   /** Its only note gives the reason. */
-  ConvertedSession leftOut(String reason) {
+  static ConvertedSession leftOut(SessionRows rows, AttributeTable units, AttributeTable trials, String reason) {
     return new ConvertedSession(
-        name, units.dropped(), trials.dropped(), List.of(Note.finding("left-out-session: " + reason)), Optional.empty());
+        rows.name(), Rows.dropped(units, rows.units()), Rows.dropped(trials, rows.trials()),
+        List.of(Note.finding("left-out-session: " + reason)), Optional.empty());
   }
 
-  ConvertedSession withTables(AttributeTable ofUnits, AttributeTable ofTrials) {
-    return new ConvertedSession(name, units.withTable(ofUnits), trials.withTable(ofTrials), notes, content);
+  ConvertedSession leftOut(String reason) {
+    return leftOut(new SessionRows(name, units.positions, trials.positions), units.table, trials.table, reason);
   }
 
-  /** The same session after these numbers of units and trials of other sources. */
-  ConvertedSession after(int otherUnits, int otherTrials) {
-    return new ConvertedSession(name, units.after(otherUnits), trials.after(otherTrials), notes, content);
+  ConvertedSession with(Rows otherUnits, Rows otherTrials) {
+    return new ConvertedSession(name, otherUnits, otherTrials, notes, content);
   }
 }

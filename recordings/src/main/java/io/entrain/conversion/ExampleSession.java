@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -76,12 +75,12 @@ public final class ExampleSession {
         .with(Trials.STOP, times(TRIAL_S))
         .with("tone", times(TONE_S))
         .with("go", times(TONE_S + DELAY_S))
-        .with("side", column(TRIALS, trial -> SIDES.get(side(trial))))
-        .with("light", column(TRIALS, trial -> trial < DARK_TRIALS ? "off" : "on"));
+        .withTexts("side", trial -> SIDES.get(side(trial)))
+        .withTexts("light", trial -> trial < DARK_TRIALS ? "off" : "on");
     AttributeTable units = AttributeTable.ofRows(UNITS)
-        .with("responds_to", column(UNITS, ExampleSession::role))
-        .with("area", column(UNITS, unit -> area(unit) == 0 ? "A" : "B"))
-        .with("type", column(UNITS, unit -> isExcitatory(unit) ? "exc" : "inh"));
+        .withTexts("responds_to", ExampleSession::role)
+        .withTexts("area", unit -> area(unit) == 0 ? "A" : "B")
+        .withTexts("type", unit -> isExcitatory(unit) ? "exc" : "inh");
     double[][] spikes = simulate();
     int[] offsets = new int[UNITS + 1];
     for (int unit = 0; unit < UNITS; unit++) {
@@ -95,10 +94,6 @@ public final class ExampleSession {
             Optional.empty(), List.of("side"), FoldRule.interleaved(FOLDS), List.of(LIGHT), Silence.UNSTATED);
     new RecordingSource(Path.of("example"), "synthetic", recording, List.of(), List.of()).convert(program, settings, (_, _, _) -> {})
         .result().write(file);
-  }
-
-  private static String[] column(int rows, IntFunction<String> value) {
-    return IntStream.range(0, rows).mapToObj(value).toArray(String[]::new);
   }
 
   /** A time in each trial, s from its beginning. */

@@ -44,22 +44,24 @@ final class Preparation {
   }
 
   private Recording withUsableEvent(Recording recording) {
-    Optional<Trials> found = recording.trials().withoutPlaceholders(event);
-    Optional<Trials> cleared = found.filter(_ -> !mayBeZero(recording.trials()));
-    if (found.isPresent() && cleared.isEmpty()) {
+    Trials trials = recording.trials();
+    Optional<Trials> cleared = trials.withoutPlaceholders(event);
+    if (cleared.isPresent() && mayBeZero(trials)) {
       notes.accept(
           Note.doubt(
-              event
-                  + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
+              event + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
                   + SafeText.shellWord(event + " > 0")));
+    } else if (cleared.isPresent()) {
+      note("placeholders: where " + event + " is 0 or less, it is taken not to have happened");
+      trials = cleared.get();
     }
-    cleared.ifPresent(_ -> notes.accept(Note.finding("placeholders: where " + event + " is 0 or less, it is taken not to have happened")));
-    Optional<Trials> moved = cleared.orElse(recording.trials()).withBeginnings(event);
-    moved.ifPresent(_ -> notes.accept(Note.finding(event + " counts from the beginning of each trial, so " + Trials.START + " is added")));
-    return moved.or(() -> cleared).<Recording>map(trials -> switch (recording) {
-      case SpikeRecording spikes -> new SpikeRecording(spikes.units(), trials, spikes.times(), spikes.offsets(), spikes.observed());
-      case BinnedRecording binned -> binned.withTrialTable(trials.table());
-    }).orElse(recording);
+    Optional<Trials> moved = trials.withBeginnings(event);
+    moved.ifPresent(_ -> note(event + " counts from the beginning of each trial, so start_time is added"));
+    return recording.withTrialTable(moved.orElse(trials).table());
+  }
+
+  private void note(String text) {
+    notes.accept(Note.finding(text));
   }
 
   /** Whether the placeholder is 0, and the times count from the beginning of each trial, so that the event can have happened then. */
@@ -82,10 +84,9 @@ final class Preparation {
     } else if (reachesBeyond(narrow.get(), spikes, -SAME_S)) {
       settings.silence().requireStated("only-in-trials: the window reaches beyond the trials, and no unit fires between them");
     }
-    notes.accept(
-        Note.finding(
-            "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
-                + "that cover it. If the silence is real: --keep-silence"));
+    note(
+        "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
+            + "that cover it. If the silence is real: --keep-silence");
     return narrow.get();
   }
 
@@ -103,14 +104,13 @@ final class Preparation {
 
   private Recording binnedIfRounded(SpikeRecording spikes) {
     Optional<SpikeGrid> grid = SpikeGrid.of(spikes).filter(found -> !found.divides(COUPLING_BIN_S) || !found.divides(settings.binWidthS()));
-    grid.ifPresent(
-        found -> notes.accept(
-            Note.finding("rounded-times: all spike times lie on a grid of " + found.stepText() + " ms, so they are taken as bins")));
-    return grid.<Recording>map(found -> {
-      BinnedRecording binned = found.binned(spikes, MARGIN_S);
-      // Without trials, the session is one. The margins are no part of it.
-      return spikes.trials().count() > 0 ? binned : binned.with(Trials.single(0, found.endS(spikes)));
-    }).orElse(spikes);
+    if (grid.isEmpty()) {
+      return spikes;
+    }
+    note("rounded-times: all spike times lie on a grid of " + grid.get().stepText() + " ms, so they are taken as bins");
+    BinnedRecording binned = grid.get().binned(spikes, MARGIN_S);
+    // Without trials, the session is one. The margins are no part of it.
+    return spikes.trials().count() > 0 ? binned : binned.with(Trials.single(0, grid.get().endS(spikes)));
   }
 
   /**
@@ -126,7 +126,7 @@ final class Preparation {
       double[] times = binned.trials().event(column);
       return IntStream.range(0, times.length).allMatch(trial -> Math.abs(times[trial] - starts[trial] + binned.firstS()) < SAME_S);
     }).findFirst().orElse(event);
-    notes.accept(Note.finding("the time axis begins before 0, and is taken to count from " + zero));
+    note("the time axis begins before 0, and is taken to count from " + zero);
     return binned.trials().table().has(zero) ? binned.withZero(zero) : binned;
   }
 }

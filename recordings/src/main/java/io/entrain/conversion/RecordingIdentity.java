@@ -14,6 +14,7 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
+import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import io.entrain.upgrade.EarlierRecordings;
 import java.nio.file.Path;
@@ -34,8 +35,8 @@ public final class RecordingIdentity {
 
   private RecordingIdentity() {}
 
-  /** Returns a conversion with a provenance to which its checksums are added. */
-  static Conversion addTo(Conversion conversion, ObjectNode provenance, ConversionSettings settings) {
+  /** Returns a conversion with a provenance to which its checksums are added. {@code notes}: those that come before its own. */
+  static Conversion complete(Conversion conversion, ObjectNode provenance, ConversionSettings settings, List<Note> notes) {
     ConvertedRecording result = conversion.result();
     AttributeTable used = result.trials().select(conversion.trialChoice().kept()).without(Trials.RECORDED_TASK);
     List<String> groups = result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, "fold");
@@ -54,7 +55,12 @@ public final class RecordingIdentity {
     provenance.put("format_version", EarlierRecordings.FORMAT_VERSION);
     provenance.putObject(EarlierRecordings.RATES).put(settings.smoothing().toString(), Sha256.fingerprint(result.rates()));
     provenance.put(CONTENT, Sha256.fingerprint(content.toString())).put(TABLES, Sha256.fingerprint(tables.toString()));
-    return conversion.withProvenance(Json.pretty(provenance));
+    ConvertedRecording identified = new ConvertedRecording(
+        result.neurons(), result.trials(), result.tasks(), timing, result.rates(), result.folds(), result.activity(), result.stimulations(),
+        Json.pretty(provenance));
+    return new Conversion(
+        identified, conversion.units(), conversion.unitChoice(), conversion.trialChoice(),
+        Stream.concat(notes.stream(), conversion.notes().stream()).toList(), conversion.activityChecksum());
   }
 
   /** The cells by column, without differences in how numbers are written, and without the unnamed index that pandas saves. */

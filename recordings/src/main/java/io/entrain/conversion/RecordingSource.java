@@ -1,7 +1,6 @@
 package io.entrain.conversion;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -32,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -136,8 +136,7 @@ public record RecordingSource(
 
   /** Where the result comes from, as JSON: the program, all files with their digests, and all settings. */
   ObjectNode provenance(String program, ConversionSettings settings) {
-    ObjectMapper mapper = new ObjectMapper();
-    ObjectNode json = mapper.createObjectNode().put("program", program).put("source", recordedName(path)).put("format", format);
+    ObjectNode json = Json.of(Map.of("program", program)).put("source", recordedName(path)).put("format", format);
     ArrayNode list = json.putArray("files");
     for (Path file : files) {
       try {
@@ -146,8 +145,8 @@ public record RecordingSource(
         throw IoFailures.reading(file, e);
       }
     }
-    String window = settings.window().map(given -> given.fromS() + "s:" + given.toS() + "s").orElse(SHORTEST_TRIAL);
-    json.putObject("settings")
+    String window = settings.window().map(own -> own.fromS() + "s:" + own.toS() + "s").orElse(SHORTEST_TRIAL);
+    ObjectNode given = json.putObject("settings")
         .put(TrialEvents.ALIGNMENT, settings.alignment())
         .put(TrialEvents.TIME_UNIT, recording.trials().secondsPerUnit())
         .put("window", window)
@@ -157,16 +156,12 @@ public record RecordingSource(
         .put("keep_trials", settings.trials().orElse(""))
         .put("by", String.join(",", settings.conditions()))
         .set("folds", folds(settings.folds()));
-    if (settings.silence() == Silence.KEEP) {
-      json.withObject("/settings").put("keep_silence", true);
+    if (settings.silence() == Silence.KEEP || settings.silence() == Silence.DROP) {
+      given.put(settings.silence() == Silence.KEEP ? "keep_silence" : "drop_silence", true);
     }
-    if (settings.silence() == Silence.DROP) {
-      json.withObject("/settings").put("drop_silence", true);
-    }
-    ArrayNode stimulations = settings.stimulations().isEmpty() ? mapper.createArrayNode() : json.withArray("/settings/stimulations");
     for (StimulatedTrials each : settings.stimulations()) {
-      ObjectNode row = stimulations.addObject().put("name", each.name()).put("trials", each.trials()).put("units", each.units())
-          .put("from", each.from()).put("to", each.to());
+      ObjectNode row = given.withArrayProperty("stimulations").addObject().put("name", each.name()).put("trials", each.trials())
+          .put("units", each.units()).put("from", each.from()).put("to", each.to());
       each.dose().direction().ifPresent(direction -> row.put("direction", direction.text()));
       each.dose().intensity().ifPresent(intensity -> row.put("intensity", intensity));
     }
@@ -210,9 +205,8 @@ public record RecordingSource(
       List<Note> found = new ArrayList<>();
       SessionRows.whyUnused(recording).map(Note::finding).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);
-      ObjectNode provenance = provenance(program, settings);
-      Conversion conversion = Converter.convert(prepared, settings, Json.pretty(provenance), progress);
-      return RecordingIdentity.addTo(conversion, provenance, settings).withNotes(found);
+      Conversion conversion = Converter.convert(prepared, settings, "", progress);
+      return RecordingIdentity.complete(conversion, provenance(program, settings), settings, found);
     } catch (ConfigException e) {
       throw failure("", e);
     }

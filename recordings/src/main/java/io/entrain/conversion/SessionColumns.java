@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -140,8 +139,7 @@ final class SessionColumns {
   private void requireOneClock(List<String> sessions) {
     Trials kept = recording.trials();
     if (settings.trials().isPresent() && kept.count() > 0) {
-      boolean[] matching = trials.matching("--keep-trials", settings.trials().get());
-      kept = kept.select(IntStream.range(0, matching.length).filter(trial -> matching[trial]).toArray());
+      kept = kept.select(trials.rowsMatching("--keep-trials", settings.trials().get()));
     }
     TrialClocks clocks = new TrialClocks(kept, settings.alignment());
     List<String> known = trials.columns().stream().filter(

@@ -3,12 +3,15 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.EqualValues;
 import io.entrain.config.expression.Condition;
+import io.entrain.conversion.ConvertedSession.Rows;
 import io.entrain.files.SafeText;
 import io.entrain.recording.SessionPart;
+import io.entrain.session.Recording;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -21,8 +24,15 @@ final class SessionLabels {
 
   private SessionLabels() {}
 
-  /** Returns the table of one session with the letter case that filter expressions use for its labels. */
-  static AttributeTable spelledAsIn(String filters, AttributeTable table) {
+  /** Returns one session with the letter case that the filter expressions use for its labels. */
+  static Recording spelledAsIn(ConversionSettings settings, Recording session) {
+    StringJoiner filters = new StringJoiner(" ").add(settings.trials().orElse("")).add(settings.units().orElse(""));
+    settings.stimulations().forEach(each -> filters.add(each.trials()).add(each.units()));
+    return session.withUnits(spelledAsIn(filters.toString(), session.units()))
+        .withTrialTable(spelledAsIn(filters.toString(), session.trials().table()));
+  }
+
+  private static AttributeTable spelledAsIn(String filters, AttributeTable table) {
     AttributeTable result = table;
     for (String column : table.columns()) {
       List<String> literals = COMPARISON.matcher(filters).results().filter(found -> found.group(1).equalsIgnoreCase(column))
@@ -35,12 +45,14 @@ final class SessionLabels {
   }
 
   /** As {@link #respelling}, for all columns of texts. Numbers stay as they are, because they may be names, such as 3.1 and 3.10. */
-  static UnaryOperator<AttributeTable> ofTexts(List<AttributeTable> tables, Consumer<String> notes) {
+  static UnaryOperator<Rows> ofTexts(List<Rows> sessions, Consumer<String> notes) {
+    List<AttributeTable> tables = sessions.stream().map(Rows::table).toList();
     List<String> columns = tables.stream().flatMap(table -> table.columns().stream()).distinct().filter(
         column -> tables.stream().flatMap(table -> table.texts(column).stream())
             .allMatch(text -> Double.isNaN(Condition.number(text)) || text.equals("0") || text.equals("1")))
         .toList();
-    return respelling(tables, columns, notes);
+    UnaryOperator<AttributeTable> respell = respelling(tables, columns, notes);
+    return rows -> rows.with(respell.apply(rows.table()));
   }
 
   /** Returns a function that gives some columns of a table the spelling of the first session with each value. */

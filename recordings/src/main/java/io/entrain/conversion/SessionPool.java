@@ -2,11 +2,15 @@ package io.entrain.conversion;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.ConvertedSession.Content;
+import io.entrain.conversion.ConvertedSession.Rows;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.SafeText;
 import io.entrain.files.SpillFile;
+import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
@@ -40,6 +44,7 @@ import java.util.stream.Stream;
  */
 public record SessionPool(
     String program, ConversionSettings settings, boolean imputeConditions, SpillFile spill, ProgressListener progress) {
+
   private static final String PHASE = "converting sessions";
 
   /** A source with one session, or with several that a column tells apart. {@code name}: empty if it is the only source. */
@@ -47,19 +52,15 @@ public record SessionPool(
 
   /** A converted input. {@code startsS}: the beginnings of its trials, if they have one clock. {@code digest}: of all activity. */
   private record Converted(
-      Input input, ObjectNode provenance, List<Note> notes, double[] startsS, boolean hasTrials,
-      List<Integer> digest, List<ConvertedSession> sessions) {
-    Stream<AttributeTable> trials() {
+      Input input, ObjectNode provenance, List<Note> notes, Trials trials, double[] startsS, List<Integer> digest,
+      List<ConvertedSession> sessions) {
+
+    Stream<AttributeTable> tables() {
       return sessions.stream().map(session -> session.trials().table());
     }
 
-    /** The unit of the times in its table of trials, s. */
-    double timeUnitS() {
-      return provenance.path("settings").path(TrialEvents.TIME_UNIT).asDouble();
-    }
-
-    Stream<Timing> timings() {
-      return sessions.stream().flatMap(session -> session.content().stream()).map(ConvertedSession.Content::timing);
+    Stream<ConvertedRecording> recordings() {
+      return sessions.stream().flatMap(session -> session.content().stream()).map(Content::recording);
     }
   }
 
@@ -71,8 +72,8 @@ public record SessionPool(
     SessionNotes notes = new SessionNotes();
     List<Converted> all = harmonised(first, advanced, note -> notes.add("", note));
     all.forEach(each -> each.notes.forEach(note -> notes.add(each.input.name, note)));
-    doubt(all).ifPresent(note -> notes.add("", note));
-    List<ConvertedSession> sessions = withSameLabels(withoutCopies(sessions(all)), note -> notes.add("", note));
+    doubt(all).ifPresent(text -> notes.add("", Note.doubt(text)));
+    List<ConvertedSession> sessions = withSameLabels(sessions(all), note -> notes.add("", note));
     sessions.forEach(session -> session.notes().forEach(note -> notes.add(session.name(), note)));
     if (sessions.stream().allMatch(session -> session.content().isEmpty())) {
       ConvertedSession one = sessions.getFirst();
@@ -83,12 +84,14 @@ public record SessionPool(
     if (!imputeConditions) {
       pooled.requireCommonConditions();
     }
-    return pooled.join(provenance(all)).withNotes(notes.merged());
+    ObjectNode provenance = all.getFirst().provenance;
+    all.stream().skip(1).forEach(each -> provenance.withArrayProperty("files").addAll(each.provenance.withArrayProperty("files")));
+    return RecordingIdentity.complete(pooled.join(provenance), provenance, settings, notes.merged());
   }
 
   /** A recording without trials counts as one trial, which is not what is meant if other sessions have trials. */
   private static void requireTrials(List<Converted> all) {
-    List<String> without = all.stream().filter(each -> !each.hasTrials).map(each -> each.input.name).toList();
+    List<String> without = all.stream().filter(each -> each.trials.count() == 0).map(each -> each.input.name).toList();
     if (!without.isEmpty() && without.size() < all.size()) {
       throw new ConfigException(
           "session " + SessionNotes.names(without)
@@ -98,64 +101,62 @@ public record SessionPool(
 
   /** Converts those inputs again whose default window is longer than the common one, or that spell their conditions differently. */
   private List<Converted> harmonised(List<Converted> all, IntConsumer advanced, Consumer<String> notes) {
-    List<Timing> timings = all.stream().flatMap(Converted::timings).distinct().toList();
+    List<Timing> timings = all.stream().flatMap(Converted::recordings).map(ConvertedRecording::timing).distinct().toList();
     Optional<Timing> common = timings.size() > 1 ? Optional.of(overlap(timings)) : Optional.empty();
-    ConversionSettings own =
-        common.map(timing -> settings.with(Optional.of(new Window(timing.startS(), endS(timing))), settings.stimulations()))
-            .orElse(settings);
+    ConversionSettings own = settings.with(
+        common.map(timing -> new Window(timing.startS(), timing.timeS(timing.rows()))).or(settings::window), settings.stimulations());
     UnaryOperator<AttributeTable> respell =
-        SessionLabels.respelling(all.stream().flatMap(Converted::trials).toList(), settings.conditions(), notes);
-    Predicate<Converted> agrees = each -> common.map(timing -> each.timings().allMatch(timing::equals)).orElse(true)
-        && each.trials().allMatch(table -> respell.apply(table).keys(settings.conditions()).equals(table.keys(settings.conditions())));
+        SessionLabels.respelling(all.stream().flatMap(Converted::tables).toList(), settings.conditions(), notes);
+    Predicate<Converted> agrees = each -> each.recordings().map(ConvertedRecording::timing).allMatch(one -> one.equals(common.orElse(one)))
+        && each.tables().allMatch(table -> respell.apply(table).keys(settings.conditions()).equals(table.keys(settings.conditions())));
     return all.stream().allMatch(agrees)
         ? all
         : SessionPart.map(all, each -> agrees.test(each) ? each : convert(each.input, own, respell), advanced);
   }
 
-  private static List<ConvertedSession> withSameLabels(List<ConvertedSession> sessions, Consumer<String> notes) {
-    UnaryOperator<AttributeTable> units = SessionLabels.ofTexts(sessions.stream().map(each -> each.units().table()).toList(), notes);
-    UnaryOperator<AttributeTable> trials = SessionLabels.ofTexts(sessions.stream().map(each -> each.trials().table()).toList(), notes);
-    return sessions.stream().map(each -> each.withTables(units.apply(each.units().table()), trials.apply(each.trials().table()))).toList();
+  /** The whole bins that the default windows of all sessions have in common. */
+  private Timing overlap(List<Timing> timings) {
+    double fromS = timings.stream().mapToDouble(Timing::startS).max().orElseThrow();
+    double toS = timings.stream().mapToDouble(timing -> timing.timeS(timing.rows())).min().orElseThrow();
+    int rows = (int) ((toS - fromS) / settings.binWidthS() + 1e-6);
+    if (rows < 1) {
+      throw new ConfigException("--window: must be given, such as -1s:2s, because the time axes of the sessions do not overlap");
+    }
+    return new Timing(fromS, settings.binWidthS(), rows);
   }
 
-  private static List<ConvertedSession> withoutCopies(List<ConvertedSession> sessions) {
-    Map<String, String> originals = new HashMap<>();
-    return sessions.stream().map(
-        session -> session.content().map(content -> originals.putIfAbsent(content.activityChecksum(), session.name()))
-            .map(original -> session.leftOut("it is a copy of session " + SafeText.printable(original) + ", with the same activity"))
-            .orElse(session))
-        .toList();
+  private static List<ConvertedSession> withSameLabels(List<ConvertedSession> sessions, Consumer<String> notes) {
+    UnaryOperator<Rows> units = SessionLabels.ofTexts(sessions.stream().map(ConvertedSession::units).toList(), notes);
+    UnaryOperator<Rows> trials = SessionLabels.ofTexts(sessions.stream().map(ConvertedSession::trials).toList(), notes);
+    return sessions.stream().map(each -> each.with(units.apply(each.units()), trials.apply(each.trials()))).toList();
   }
 
   /** {@code respell}: changes the table of trials. */
   private Converted convert(Input input, ConversionSettings own, UnaryOperator<AttributeTable> respell) {
     RecordingSource source = input.reader.get();
     Recording recording = source.recording().withTrialTable(respell.apply(source.recording().trials().table()));
+    Trials trials = recording.trials();
     List<SessionRows> parts = SessionRows.of(recording);
     List<ConvertedSession> sessions;
     if (parts.isEmpty()) {
-      SessionRows rows = new SessionRows(
-          input.name, IntStream.range(0, recording.units().rows()).toArray(), IntStream.range(0, recording.trials().count()).toArray());
+      SessionRows rows = new SessionRows(input.name, Indices.all(recording.units().rows()), Indices.all(trials.count()));
       sessions = List.of(convert(source, rows, recording, own));
     } else {
       sessions = SessionPart.map(parts, part -> {
         SessionRows rows = new SessionRows((input.name.isEmpty() ? "" : input.name + "/") + part.name(), part.units(), part.trials());
         Recording selected = recording.select(rows.units(), rows.trials());
-        return rows.units().length == 0 || rows.trials().length == 0
-            ? ConvertedSession.leftOut(rows, selected, "it has no " + (rows.units().length == 0 ? "units" : "trials"))
-            : convert(source, rows, selected, own);
+        String missing = rows.units().length == 0 ? "units" : rows.trials().length == 0 ? "trials" : "";
+        return missing.isEmpty()
+            ? convert(source, rows, selected, own)
+            : ConvertedSession.leftOut(rows, selected.units(), selected.trials().table(), "it has no " + missing);
       }, input.name.isEmpty() ? done -> progress.advanced(PHASE, done, parts.size()) : _ -> {});
     }
-    double[] startsS = recording.hasOneClock() ? recording.trials().event(Trials.START) : new double[0];
-    return new Converted(
-        input, source.provenance(program, settings), source.notes(), startsS, recording.trials().count() > 0, digest(recording), sessions);
-  }
-
-  private static List<Integer> digest(Recording recording) {
-    return switch (recording) {
+    List<Integer> digest = switch (recording) {
       case SpikeRecording spikes -> List.of(spikes.times().length, Arrays.hashCode(spikes.times()));
       case BinnedRecording binned -> List.of(binned.counts().length, Arrays.hashCode(binned.counts()));
     };
+    double[] startsS = recording.hasOneClock() ? trials.event(Trials.START) : new double[0];
+    return new Converted(input, source.provenance(program, settings), source.notes(), trials, startsS, digest, sessions);
   }
 
   private ConvertedSession convert(RecordingSource source, SessionRows rows, Recording recording, ConversionSettings own) {
@@ -166,77 +167,62 @@ public record SessionPool(
     }
   }
 
-  private static double endS(Timing timing) {
-    return timing.startS() + timing.rows() * timing.binWidthS();
-  }
-
-  /** The whole bins that the default windows of all sessions have in common. */
-  private Timing overlap(List<Timing> timings) {
-    double fromS = timings.stream().mapToDouble(Timing::startS).max().orElseThrow();
-    int rows = (int) ((timings.stream().mapToDouble(SessionPool::endS).min().orElseThrow() - fromS) / settings.binWidthS() + 1e-6);
-    if (rows < 1) {
-      throw new ConfigException("--window: must be given, such as -1s:2s, because the time axes of the sessions do not overlap");
-    }
-    return new Timing(fromS, settings.binWidthS(), rows);
-  }
-
   /** Finds inputs with the same activity, or with trials at the same, irregular times. */
-  private static Optional<Note> doubt(List<Converted> all) {
-    Map<List<Integer>, String> originals = new HashMap<>();
-    Map<DoubleBuffer, String> known = new HashMap<>();
+  private static Optional<String> doubt(List<Converted> all) {
+    Map<Object, String> known = new HashMap<>();
     for (Converted each : all) {
-      String original = originals.putIfAbsent(each.digest, each.input.name);
+      double[] starts = each.startsS;
+      String original = known.putIfAbsent(each.digest, each.input.name);
+      String other = known.putIfAbsent(DoubleBuffer.wrap(starts), each.input.name);
+      long intervals = IntStream.range(1, starts.length).mapToLong(i -> Math.round(1000 * (starts[i] - starts[i - 1]))).distinct().count();
       if (original != null) {
         return Optional.of(
-            Note.doubt(
-                "the sources of the sessions " + SessionNotes.names(List.of(original, each.input.name))
-                    + " have the same activity; check whether a file was copied by mistake"));
-      }
-      double[] starts = each.startsS;
-      long intervals = IntStream.range(1, starts.length).mapToLong(i -> Math.round(1000 * (starts[i] - starts[i - 1]))).distinct().count();
-      String other = known.putIfAbsent(DoubleBuffer.wrap(starts), each.input.name);
-      if (other != null && intervals > 2) {
+            "the sources of the sessions " + SessionNotes.names(List.of(original, each.input.name))
+                + " have the same activity; check whether a file was copied by mistake");
+      } else if (other != null && intervals > 2) {
         return Optional.of(
-            Note.doubt(
-                "the sessions " + SessionNotes.names(List.of(other, each.input.name)) + " have trials at the same times. "
-                    + "If they were recorded together, say so with --simultaneous, or give them one name in the table of --sessions"));
+            "the sessions " + SessionNotes.names(List.of(other, each.input.name)) + " have trials at the same times. "
+                + "If they were recorded together, say so with --simultaneous, or give them one name in the table of --sessions");
       }
     }
     return Optional.empty();
   }
 
-  /** The sessions of all inputs. One with fewer folds than the others could not be scored in each fold. */
+  /** The sessions of all inputs, with their positions among the units and trials of all. */
   private List<ConvertedSession> sessions(List<Converted> all) {
-    int folds = all.stream().flatMap(each -> each.sessions.stream()).flatMap(session -> session.content().stream())
-        .mapToInt(content -> content.fitted().size()).max().orElse(0);
+    int folds = all.stream().flatMap(Converted::recordings).mapToInt(recording -> recording.folds().size()).max().orElse(0);
+    boolean sameUnit = all.stream().mapToDouble(each -> each.trials.secondsPerUnit()).distinct().count() == 1;
     List<ConvertedSession> sessions = new ArrayList<>();
-    boolean sameUnit = all.stream().mapToDouble(Converted::timeUnitS).distinct().count() == 1;
-    int units = 0;
-    int trials = 0;
+    Map<String, String> originals = new HashMap<>();
     for (Converted each : all) {
+      int units = sessions.stream().mapToInt(earlier -> earlier.units().table().rows()).sum();
+      int trials = sessions.stream().mapToInt(earlier -> earlier.trials().table().rows()).sum();
       for (ConvertedSession read : each.sessions) {
-        ConvertedSession session = sameUnit
-            ? read
-            : read.withTables(
-                read.units().table(), read.trials().table().withConstant(TrialEvents.TIME_UNIT, AttributeTable.cell(each.timeUnitS())));
-        int own = session.content().map(content -> content.fitted().size()).orElse(folds);
-        String reason = settings.folds().column() == null
-            ? "it has too few trials for the " + folds + " folds of the others; --folds 1 keeps it"
-            : "--fold-column " + settings.folds().column() + " has " + own + " values, and " + folds + " in another session";
-        sessions.add((own == folds ? session : session.leftOut(reason)).after(units, trials));
+        AttributeTable table = read.trials().table();
+        table = sameUnit ? table : table.withNumbers(TrialEvents.TIME_UNIT, _ -> each.trials.secondsPerUnit());
+        ConvertedSession session = read.with(read.units().after(units), read.trials().with(table).after(trials));
+        sessions.add(session.content().map(content -> usable(session, content, folds, originals)).orElse(session));
       }
-      units += each.sessions.stream().mapToInt(session -> session.units().table().rows()).sum();
-      trials += each.sessions.stream().mapToInt(session -> session.trials().table().rows()).sum();
     }
     return sessions;
   }
 
-  /** That of the first input, with the files of all. */
-  private static ObjectNode provenance(List<Converted> all) {
-    ObjectNode json = all.getFirst().provenance;
-    for (Converted each : all.subList(1, all.size())) {
-      json.withArrayProperty("files").addAll(each.provenance.withArrayProperty("files"));
+  /**
+   * Leaves a session out if it could not be scored in each fold, or if it is a copy.
+   *
+   * @param originals the names of the earlier sessions by the checksums of their activity; a new one is added
+   */
+  private ConvertedSession usable(ConvertedSession session, Content content, int folds, Map<String, String> originals) {
+    int own = content.recording().folds().size();
+    if (own < folds) {
+      return session.leftOut(
+          settings.folds().column() == null
+              ? "it has too few trials for the " + folds + " folds of the others; --folds 1 keeps it"
+              : "--fold-column " + settings.folds().column() + " has " + own + " values, and " + folds + " in another session");
     }
-    return json;
+    String original = originals.putIfAbsent(content.activityChecksum(), session.name());
+    return original == null
+        ? session
+        : session.leftOut("it is a copy of session " + SafeText.printable(original) + ", with the same activity");
   }
 }

@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
 import io.entrain.recording.SessionPart;
 import io.entrain.session.Recording;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,7 @@ record SessionRows(String name, int[] units, int[] trials) {
 
   /** A whole number may be written as a fraction in one of the tables. */
   private static Map<String, int[]> groups(AttributeTable table) {
-    String[] names = new String[table.rows()];
-    Arrays.setAll(names, row -> Condition.withoutZeroFraction(table.textOr(SessionPart.COLUMN, row, "")));
-    return table.with(SessionPart.COLUMN, names).groups(SessionPart.COLUMN);
+    return table.withTexts(SessionPart.COLUMN, row -> Condition.withoutZeroFraction(table.textOr(SessionPart.COLUMN, row, "")))
+        .groups(SessionPart.COLUMN);
   }
 }

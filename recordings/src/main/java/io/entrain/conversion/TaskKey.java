@@ -2,8 +2,9 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * What the trials of a task have in common. Tasks without a stimulation come first, and equal numbers, such as 0.5 and 0.50, are one value.
@@ -12,43 +13,48 @@ import java.util.List;
  * @param values their values in the columns of the conditions
  * @param timing tells apart the times at which pooled sessions had the same stimulation, from 0
  */
-record TaskKey(int stimulation, List<String> values, int timing) {
-  TaskKey(int stimulation, List<String> values) {
-    this(stimulation, values, 0);
-  }
-
-  TaskKey withTiming(int other) {
-    return new TaskKey(stimulation, values, other);
+record TaskKey(int stimulation, List<String> values, int timing) implements Comparable<TaskKey> {
+  boolean isStimulated() {
+    return stimulation >= 0;
   }
 
   TaskKey undisturbed() {
-    return new TaskKey(-1, values);
+    return new TaskKey(-1, values, 0);
+  }
+
+  /** The number of this task among sorted ones. */
+  int in(List<TaskKey> keys) {
+    return Collections.binarySearch(keys, this);
+  }
+
+  static List<String> names(List<TaskKey> keys, ConversionSettings settings) {
+    return keys.stream().map(key -> key.name(settings)).toList();
   }
 
   String name(ConversionSettings settings) {
-    List<String> parts = new ArrayList<>();
+    StringJoiner name = new StringJoiner(", ");
     for (int i = 0; i < values.size(); i++) {
-      parts.add(settings.conditions().get(i) + "=" + values.get(i));
+      name.add(settings.conditions().get(i) + "=" + values.get(i));
     }
-    if (stimulation >= 0) {
-      parts.add("stimulation=" + settings.stimulations().get(stimulation).name());
+    if (isStimulated()) {
+      name.add("stimulation=" + settings.stimulations().get(stimulation).name());
     }
     if (timing > 0) {
-      parts.add("timing=" + (timing + 1));
+      name.add("timing=" + (timing + 1));
     }
-    return String.join(", ", parts);
+    return name.toString();
   }
 
-  private static double number(String value) {
-    return Condition.asTyped(Condition.number(value));
+  private double number(int column) {
+    return Condition.asTyped(Condition.number(values.get(column)));
   }
 
-  static int compare(TaskKey left, TaskKey right) {
-    int order = Integer.compare(left.stimulation, right.stimulation);
-    for (int i = 0; i < left.values.size() && order == 0; i++) {
-      boolean same = number(left.values.get(i)) == number(right.values.get(i));
-      order = same ? 0 : AttributeTable.compareCells(left.values.get(i), right.values.get(i));
+  @Override
+  public int compareTo(TaskKey other) {
+    int order = Integer.compare(stimulation, other.stimulation);
+    for (int i = 0; i < values.size() && order == 0; i++) {
+      order = number(i) == other.number(i) ? 0 : AttributeTable.compareCells(values.get(i), other.values.get(i));
     }
-    return order == 0 ? Integer.compare(left.timing, right.timing) : order;
+    return order == 0 ? Integer.compare(timing, other.timing) : order;
   }
 }

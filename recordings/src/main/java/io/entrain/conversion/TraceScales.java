@@ -2,12 +2,11 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
+import io.entrain.config.expression.Condition;
 import io.entrain.session.BinnedRecording;
-import io.entrain.session.Recording;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * A deconvolved trace is stored with the assumed mean rate over all of its time. Whoever holds out a fold multiplies it by a factor with
@@ -19,24 +18,22 @@ final class TraceScales {
   private TraceScales() {}
 
   /** Adds the factors of all folds to the table of the units, if the recording was imaged. */
-  static AttributeTable addTo(AttributeTable units, Recording recording, TrialPlan plan) {
-    if (!(recording instanceof BinnedRecording traces) || !units.has(CalciumImaging.ASSUMED_RATE) || plan.folds() < 2) {
+  static AttributeTable addTo(AttributeTable units, TrialPlan plan) {
+    if (!(plan.times().recording() instanceof BinnedRecording traces) || !units.has(CalciumImaging.ASSUMED_RATE) || plan.folds() < 2) {
       return units;
     }
     double[] assumedHz = units.numbers(CalciumImaging.ASSUMED_RATE);
     AttributeTable table = units;
     for (int fold = 0; fold < plan.folds(); fold++) {
       double[] meanHz = traces.meanHz(outside(plan, fold, traces));
-      double[] factors = new double[meanHz.length];
-      Arrays.setAll(factors, unit -> meanHz[unit] > 0 ? assumedHz[unit] / meanHz[unit] : Double.NaN);
-      table = table.with(COLUMN + (fold + 1), factors);
+      table = table.withNumbers(COLUMN + (fold + 1), unit -> meanHz[unit] > 0 ? assumedHz[unit] / meanHz[unit] : Double.NaN);
     }
     return table;
   }
 
   private static BinnedRecording.BinFilter outside(TrialPlan plan, int fold, BinnedRecording traces) {
     TreeMap<Double, Double> heldOutS = new TreeMap<>();
-    Arrays.stream(plan.choice().kept()).filter(trial -> plan.fold()[trial] == fold && !Double.isNaN(plan.windows().zeroS()[trial]))
+    Arrays.stream(plan.used()).filter(trial -> plan.fold()[trial] == fold && !Double.isNaN(plan.windows().zeroS()[trial]))
         .forEach(trial -> heldOutS.merge(plan.windows().fromS()[trial], plan.windows().toS()[trial], Math::max));
     return (part, fromS) -> {
       Map.Entry<Double, Double> window = heldOutS.lowerEntry(fromS + traces.binWidthS() - TrialWindows.ROUNDING_S);
@@ -47,8 +44,6 @@ final class TraceScales {
 
   /** The factor of each unit if a fold is held out, which counts from 1. It is 1 for units that have none. */
   static double[] of(AttributeTable units, int fold) {
-    return units.has(COLUMN + fold)
-        ? Arrays.stream(units.numbers(COLUMN + fold)).map(factor -> factor > 0 ? factor : 1).toArray()
-        : IntStream.range(0, units.rows()).mapToDouble(_ -> 1).toArray();
+    return units.texts(COLUMN + fold).stream().mapToDouble(Condition::number).map(factor -> factor > 0 ? factor : 1).toArray();
   }
 }

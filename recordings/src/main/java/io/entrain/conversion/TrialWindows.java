@@ -1,12 +1,14 @@
 package io.entrain.conversion;
 
+import io.entrain.attributes.Indices;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.linalg.Vectors;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
 import java.util.stream.IntStream;
 
@@ -18,20 +20,26 @@ import java.util.stream.IntStream;
  * @param fromS the beginning of the activity that its window reads, s
  * @param toS the end of this activity, s
  */
-record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
+public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
   /** How much windows may overlap because of rounding, s. */
   static final double ROUNDING_S = 1e-6;
   /** Beginnings that count from an event of their own trial do not differ by this many windows. */
   private static final double MIN_SESSION_WINDOWS = 3;
 
-  static TrialWindows around(double[] zeroS, Window window) {
+  /** If the windows follow each other by less than this part of their length, the trials are nearly the same. */
+  private static final double LEAST_DISTANCE = 0.05;
+
+  public static TrialWindows around(double[] zeroS, Window window) {
     return new TrialWindows(
         zeroS, Arrays.stream(zeroS).map(time -> time + window.fromS()).toArray(),
         Arrays.stream(zeroS).map(time -> time + window.toS()).toArray());
   }
 
-  /** {@code zeroS}: the events on the clock of the recording. {@code used}: the trials that count. */
-  static TrialWindows of(Recording recording, double[] zeroS, Window window, int[] used) {
+  /** The windows of aligned trials. Only those that are kept count. */
+  static TrialWindows of(TrialTimes times) {
+    Recording recording = times.recording();
+    double[] zeroS = times.zeroS();
+    Window window = times.window();
     if (recording.hasOneClock()) {
       TrialWindows exact = around(zeroS, window);
       // A bin of the source that lies across a border gives some of its spikes to both sides.
@@ -43,8 +51,8 @@ record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
     // Trials that were cut out beforehand can overlap as well, which only the times in their table show.
     Trials trials = recording.trials();
     double[] startsS = new Trials(trials.table(), trials.secondsPerUnit()).event(Trials.START);
-    double[] usedS = Arrays.stream(used).mapToDouble(trial -> startsS[trial]).toArray();
-    if (Arrays.stream(usedS).distinct().count() == used.length && spanASession(usedS, window, MIN_SESSION_WINDOWS)) {
+    double[] usedS = Vectors.select(startsS, times.choice().kept());
+    if (Arrays.stream(usedS).distinct().count() == usedS.length && spanASession(usedS, window, MIN_SESSION_WINDOWS)) {
       double[] ownS = trials.event(Trials.START);
       return around(IntStream.range(0, zeroS.length).mapToDouble(trial -> zeroS[trial] - ownS[trial] + startsS[trial]).toArray(), window);
     }
@@ -52,15 +60,15 @@ record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
   }
 
   /** Whether times of trials are far enough apart to be on the clock of a session, and cover at least this many windows. */
-  static boolean spanASession(double[] timesS, Window window, double windows) {
+  public static boolean spanASession(double[] timesS, Window window, double windows) {
     DoubleSummaryStatistics range = Arrays.stream(timesS).summaryStatistics();
-    double least = Math.max(windows, WindowChecks.LEAST_DISTANCE * (timesS.length - 1));
-    return range.getMax() - range.getMin() >= least * (window.toS() - window.fromS());
+    double least = Math.max(windows, LEAST_DISTANCE * (timesS.length - 1));
+    return range.getMax() - range.getMin() >= least * window.lengthS();
   }
 
   /** Sorts trials by time. */
   int[] inOrder(int[] trials) {
-    return Arrays.stream(trials).boxed().sorted(Comparator.comparingDouble(trial -> zeroS[trial])).mapToInt(Integer::intValue).toArray();
+    return Indices.sortedBy(trials, trial -> zeroS[trial]);
   }
 
   boolean overlap(int earlier, int later) {
@@ -68,17 +76,17 @@ record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
   }
 
   /** The trials that must be left out so that no two folds share activity: the later one of each such pair. */
-  int[] atBorders(int[] trials, int[] fold) {
-    IntStream.Builder dropped = IntStream.builder();
+  public BitSet atBorders(int[] trials, int[] fold) {
+    BitSet dropped = new BitSet();
     int last = -1;
     for (int trial : inOrder(trials)) {
       if (last >= 0 && fold[last] != fold[trial] && overlap(last, trial)) {
-        dropped.add(trial);
+        dropped.set(trial);
       } else {
         last = trial;
       }
     }
-    return dropped.build().toArray();
+    return dropped;
   }
 
   /** For each of these trials, the time around its event up to the nearest windows of other folds; unlimited where there are none. */

@@ -51,6 +51,9 @@ public record ConvertedRecording(
   /** Column of the trials with the task of each, from 1; empty if the trial was not used. */
   public static final String TASK = "task";
 
+  /** Column of the trials with the fold of each, from 1, if there are folds. */
+  public static final String FOLD = "fold";
+
   /** Attribute of the root with the time between two rows. */
   static final String BIN = "bin_s";
   private static final String START = "start_s";
@@ -68,7 +71,16 @@ public record ConvertedRecording(
    * @param startS beginning of the first row, s from the event that the trials are aligned to
    * @param binWidthS time between two rows, s
    */
-  public record Timing(double startS, double binWidthS, int rows) {}
+  public record Timing(double startS, double binWidthS, int rows) {
+    public double lengthS() {
+      return rows * binWidthS;
+    }
+
+    /** The beginning of a row, s from the event. */
+    public double timeS(int row) {
+      return startS + row * binWidthS;
+    }
+  }
 
   /**
    * The rates of a part of the trials and of the others; both as {@link ConvertedRecording#rates}.
@@ -81,6 +93,13 @@ public record ConvertedRecording(
   /** The dataset to learn for a fold, which counts from 1. */
   public static String fold(int fold) {
     return "fold" + fold + "/" + RATES;
+  }
+
+  /** The number of trials of each task. */
+  public int[] trialsOfTask() {
+    int[] counts = new int[tasks.size()];
+    Arrays.stream(trials.numbers(TASK)).filter(task -> task > 0).forEach(task -> counts[(int) task - 1]++);
+    return counts;
   }
 
   /** Writes the file. Replaces an existing one. */
@@ -109,7 +128,7 @@ public record ConvertedRecording(
     writer.texts("tasks", tasks);
     AttributeDatasets.add(writer, NEURONS, neurons);
     AttributeDatasets.add(writer, TRIALS, trials);
-    activity.ifPresent(recorded -> recorded.addTo(writer, timing.rows(), neurons.rows()));
+    activity.ifPresent(recorded -> recorded.addTo(writer, timing.rows(), SessionPart.whole(neurons.rows(), 0, tasks.size())));
     Stimulation.add(writer, stimulations, neurons.rows());
     writer.text("provenance", provenance);
     writer.write(file);

@@ -19,9 +19,10 @@ public record PartlyObserved(RecordedActivity activity, int trials, IntFunction<
   private static final String OBSERVED = "trials/observed_ms";
 
   @Override
-  public void addTo(Hdf5Writer writer, int rows, int neurons) {
-    activity.addTo(writer, rows, neurons);
-    writer.blocks(OBSERVED, ElementType.FLOAT64, new long[] {trials, neurons, 2}, trials, observedMs::apply).unit(OBSERVED, "ms");
+  public void addTo(Hdf5Writer writer, int rows, SessionPart session) {
+    activity.addTo(writer, rows, session);
+    long[] shape = {trials, session.neurons().length, 2};
+    writer.blocks(OBSERVED, ElementType.FLOAT64, shape, trials, observedMs::apply).unit(OBSERVED, "ms");
   }
 
   /**

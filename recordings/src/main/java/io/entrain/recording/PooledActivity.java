@@ -8,13 +8,13 @@ import java.util.List;
 /** The activity of several sessions, each in a group of the file, with its own numbers of neurons. */
 public record PooledActivity(List<SessionPart> parts, List<RecordedActivity> sessions) implements RecordedActivity {
   @Override
-  public void addTo(Hdf5Writer writer, int rows, int neurons) {
+  public void addTo(Hdf5Writer writer, int rows, SessionPart whole) {
     for (int index = 0; index < parts.size(); index++) {
       SessionPart part = parts.get(index);
       RecordedActivity activity = sessions.get(index);
       writer.inGroup(
           part.group().replaceFirst("/$", ""),
-          () -> activity.addTo(writer.text("name", part.name()).ints("neuron_index", part.neurons()), rows, part.neurons().length));
+          () -> activity.addTo(writer.text("name", part.name()).ints("neuron_index", part.neurons()), rows, part));
     }
   }
 

@@ -5,6 +5,7 @@ import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.hdf5.NumericDataset;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.SpikeDatasets;
 import java.util.function.IntFunction;
 
@@ -24,14 +25,14 @@ public record TrialActivity(
   private static final String FINE_RATES = "trials/fine_rates";
 
   @Override
-  public void addTo(Hdf5Writer writer, int rows, int columns) {
-    long[] shape = {tasks.length, rows, columns};
+  public void addTo(Hdf5Writer writer, int rows, SessionPart session) {
+    long[] shape = {tasks.length, rows, neurons};
     writer.blocks(RATES, ElementType.FLOAT32, shape, tasks.length, trial::apply)
         .unit(RATES, "Hz")
-        .ints(SpikeDatasets.TASK, tasks)
+        .ints(SpikeDatasets.TASK, Vectors.select(session.tasks(), tasks))
         .ints(SpikeDatasets.FOLD, folds);
     if (parts > 1) {
-      writer.blocks(FINE_RATES, ElementType.FLOAT32, new long[] {tasks.length, (long) rows * parts, columns}, tasks.length, fine::apply)
+      writer.blocks(FINE_RATES, ElementType.FLOAT32, new long[] {tasks.length, (long) rows * parts, neurons}, tasks.length, fine::apply)
           .unit(FINE_RATES, "Hz");
     }
   }

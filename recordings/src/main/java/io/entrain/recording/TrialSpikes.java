@@ -1,6 +1,7 @@
 package io.entrain.recording;
 
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.SpikeDatasets;
 import java.util.Arrays;
 import java.util.function.IntFunction;
@@ -24,7 +25,7 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
   }
 
   @Override
-  public void addTo(Hdf5Writer writer, int rows, int neurons) {
+  public void addTo(Hdf5Writer writer, int rows, SessionPart session) {
     int trials = tasks.length;
     long[] offsets = new long[trials + 1];
     for (int i = 0; i < trials; i++) {
@@ -34,8 +35,9 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     Arrays.setAll(starts, i -> i * periodMs);
     double[] stops = Arrays.stream(starts).map(start -> start + periodMs).toArray();
     int[][] ofSpike = new int[trials][];
-    new SpikeDatasets(offsets, starts, stops, tasks)
-        .addTo(writer.attribute("/", SpikeDatasets.COUNT, neurons), trials, i -> timesMs(i, starts[i], ofSpike), i -> take(ofSpike, i))
+    writer.attribute("/", SpikeDatasets.COUNT, session.neurons().length);
+    new SpikeDatasets(offsets, starts, stops, Vectors.select(session.tasks(), tasks))
+        .addTo(writer, trials, i -> timesMs(i, starts[i], ofSpike), i -> take(ofSpike, i))
         .ints(SpikeDatasets.FOLD, folds);
   }
 
@@ -55,8 +57,6 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
   private static long[] take(int[][] neurons, int index) {
     int[] numbers = neurons[index];
     neurons[index] = new int[0];
-    long[] wide = new long[numbers.length];
-    Arrays.setAll(wide, i -> numbers[i]);
-    return wide;
+    return Arrays.stream(numbers).asLongStream().toArray();
   }
 }
