@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table with a row for each neuron or trial. Cells are texts; an empty text means that nothing is known. Immutable. */
@@ -52,7 +51,7 @@ public final class AttributeTable implements Condition.Columns {
 
   /** As {@link #with(String, String[])}, for numbers; NaN becomes an empty cell. */
   public AttributeTable with(String column, double[] numbers) {
-    return with(column, Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new));
+    return with(column, cells(numbers));
   }
 
   /** As {@link #with(String, String[])}, with a function that gives the cell of each row. */
@@ -89,8 +88,7 @@ public final class AttributeTable implements Condition.Columns {
     AttributeTable all = ofRows(tables.stream().mapToInt(AttributeTable::rows).sum());
     for (AttributeTable table : tables) {
       for (String column : table.columns().stream().filter(Predicate.not(all::has)).toList()) {
-        Stream<String> cells = tables.stream().flatMap(each -> IntStream.range(0, each.rows).mapToObj(row -> each.textOr(column, row, "")));
-        all = all.with(column, cells.toArray(String[]::new));
+        all = all.with(column, tables.stream().flatMap(each -> each.texts(column).stream()).toArray(String[]::new));
       }
     }
     return all;
@@ -116,6 +114,10 @@ public final class AttributeTable implements Condition.Columns {
       return "";
     }
     return number == Math.rint(number) && Math.abs(number) < 1e15 ? Long.toString((long) number) : Double.toString(number);
+  }
+
+  public static String[] cells(double[] numbers) {
+    return Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new);
   }
 
   /** Orders numbers by value and before texts, and texts alphabetically. */
@@ -155,11 +157,11 @@ public final class AttributeTable implements Condition.Columns {
 
   @Override
   public boolean has(String column) {
-    return cells(column) != null;
+    return find(column) != null;
   }
 
   /** The cells of a column. Letter case only matters if several columns differ in nothing else. */
-  private String @Nullable [] cells(String column) {
+  private String @Nullable [] find(String column) {
     String[] exact = columns.get(column);
     return exact != null
         ? exact
@@ -170,14 +172,14 @@ public final class AttributeTable implements Condition.Columns {
   /** {@inheritDoc} Empty cells do not matter. */
   @Override
   public boolean isBoolean(String column) {
-    List<String> cells = Arrays.stream(Objects.requireNonNull(cells(column), column))
+    List<String> cells = Arrays.stream(Objects.requireNonNull(find(column), column))
         .filter(cell -> !cell.isEmpty() && !cell.equals(Condition.NOT_APPLICABLE)).toList();
     return !cells.isEmpty() && cells.stream().allMatch(Condition::isTruthValue);
   }
 
   /** The cell in a column that exists. */
   public String text(String column, int row) {
-    return Objects.requireNonNull(cells(column), column)[row];
+    return Objects.requireNonNull(find(column), column)[row];
   }
 
   /** The cell in a column; {@code missing} if there is no such column, or if the cell is empty. */
@@ -194,7 +196,7 @@ public final class AttributeTable implements Condition.Columns {
   /** The cells of a column; empty texts if there is no such column. */
   @Override
   public List<String> texts(String column) {
-    String[] cells = cells(column);
+    String[] cells = find(column);
     return cells == null ? Collections.nCopies(rows, "") : List.of(cells);
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.session.Recording;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -11,13 +12,11 @@ import io.entrain.session.reading.Role;
 import io.entrain.session.spikes.Sorting;
 import io.entrain.session.storage.NumpyArchive;
 import io.entrain.session.storage.NumpyArray;
-import io.entrain.session.storage.NumpyRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -70,42 +69,32 @@ final class SpikeInterfaceFormat implements RecordingFormat {
     JsonNode info = new ObjectMapper().readTree(file.toFile());
     double hz = info.path("sampling_frequency").asDouble();
     String[] ids = info.path("unit_ids").valueStream().map(JsonNode::asText).toArray(String[]::new);
-    Map<String, double[]> spikes = NumpyRecords.read(log.read(folder.resolve("spikes.npy")));
+    Path spikes = log.read(folder.resolve("spikes.npy"));
     log.use(INFO, Role.SETTING);
     log.use("spikes.npy", Role.SPIKE_TIMES);
-    double[] none = new double[0];
-    int[] units = Arrays.stream(spikes.getOrDefault("unit_index", none)).mapToInt(index -> (int) index).toArray();
-    int[] segments = Arrays.stream(spikes.getOrDefault("segment_index", none)).mapToInt(index -> (int) index).toArray();
-    double[] samples = spikes.getOrDefault("sample_index", none);
-    if (samples.length != units.length || segments.length != units.length
-        || Arrays.stream(units).anyMatch(unit -> unit < 0 || unit >= ids.length)) {
+    int[] units = Arrays.stream(NumpyArray.read(spikes, "unit_index").numbers()).mapToInt(index -> (int) index).toArray();
+    int[] segments = Arrays.stream(NumpyArray.read(spikes, "segment_index").numbers()).mapToInt(index -> (int) index).toArray();
+    double[] samples = NumpyArray.read(spikes, "sample_index").numbers();
+    if (Arrays.stream(units).anyMatch(unit -> unit < 0 || unit >= ids.length)) {
       throw new DataFileException(folder, "spikes.npy", "must have sample_index, unit_index and segment_index of the units in " + INFO);
     }
     return new Sorting(hz, ids, samples, units, segments, info.path("num_segments").asInt(1));
   }
 
   /** The properties with one value for each unit. */
-  private static AttributeTable properties(Path folder, int units, ReadingLog log) throws IOException {
+  private static AttributeTable properties(Path folder, int units, ReadingLog log) {
     AttributeTable table = AttributeTable.ofRows(units);
-    if (!Files.isDirectory(folder)) {
-      return table;
-    }
-    List<Path> files;
-    try (Stream<Path> found = Files.list(folder)) {
-      files = found.filter(file -> file.toString().endsWith(".npy")).sorted().toList();
-    }
-    for (Path file : files) {
+    for (String name : Directories.names(folder).stream().filter(file -> file.endsWith(".npy")).toList()) {
       try {
-        NumpyArray array = NumpyArray.read(log.read(file));
-        String name = "properties/" + file.getFileName();
+        NumpyArray array = NumpyArray.read(log.read(folder.resolve(name)));
         if (array.length() == units) {
-          table = table.with(file.getFileName().toString().replace(".npy", ""), array.texts());
-          log.use(name, Role.UNIT_COLUMN);
+          table = table.with(name.replace(".npy", ""), array.texts());
+          log.use("properties/" + name, Role.UNIT_COLUMN);
         } else {
-          log.ignore(List.of(name), "it has several values for each unit");
+          log.ignore(List.of("properties/" + name), "it has several values for each unit");
         }
       } catch (DataFileException e) {
-        log.leaveOut("property " + file.getFileName(), e.rule());
+        log.leaveOut("property " + name, e.rule());
       }
     }
     return table;

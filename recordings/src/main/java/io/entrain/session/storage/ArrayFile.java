@@ -26,10 +26,14 @@ public interface ArrayFile {
   boolean isText(String name) throws IOException;
 
   /** Whether an array is a list of vectors or matrices, such as a cell array of numbers in MATLAB. */
-  boolean isList(String name) throws IOException;
+  default boolean isList(String name) throws IOException {
+    return false;
+  }
 
   /** The elements of a list, so that the last index of the list changes fastest. */
-  List<NumberGrid> list(String name) throws IOException;
+  default List<NumberGrid> list(String name) throws IOException {
+    return List.of();
+  }
 
   /** The unit of an array that the file gives, such as {@code ms} or {@code Hz}. */
   default Optional<String> unit(String name) {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Texts that are stored as numbers, with a list of what these mean: the categories of pandas, the enumerations of NWB, the flags of netCDF.
@@ -54,24 +55,20 @@ record CodedTexts(Map<Double, String> meanings, String texts) {
         return Optional.of(numbered(texts.get().toArray(String[]::new), ""));
       }
     }
-    return arrays.attribute(name, "flag_meanings").map(meanings -> flags(place, meanings.strip().split("\\s+")));
+    return arrays.attribute(name, "flag_meanings")
+        .map(meanings -> of(arrays.numbersAttribute(name, "flag_values"), meanings.strip().split("\\s+"), ""));
   }
 
   private static CodedTexts numbered(String[] texts, String source) {
-    Map<Double, String> meanings = new HashMap<>();
-    for (int code = 0; code < texts.length; code++) {
-      meanings.put((double) code, texts[code]);
-    }
-    return new CodedTexts(meanings, source);
+    return of(IntStream.range(0, texts.length).asDoubleStream().toArray(), texts, source);
   }
 
-  private static CodedTexts flags(Hdf5Arrays.Place place, String[] texts) {
-    double[] values = place.file().numbersOfAttribute(place.path(), "flag_values");
+  private static CodedTexts of(double[] codes, String[] texts, String source) {
     Map<Double, String> meanings = new HashMap<>();
-    for (int i = 0; i < Math.min(values.length, texts.length); i++) {
-      meanings.put(values[i], texts[i]);
+    for (int i = 0; i < Math.min(codes.length, texts.length); i++) {
+      meanings.put(codes[i], texts[i]);
     }
-    return new CodedTexts(meanings, "");
+    return new CodedTexts(meanings, source);
   }
 
   /** The texts of codes; empty for a code without a text, such as -1. */

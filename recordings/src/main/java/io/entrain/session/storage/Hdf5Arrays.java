@@ -3,12 +3,15 @@ package io.entrain.session.storage;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
 import io.entrain.hdf5.DatasetName;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5File.Referenced;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.hdf5.RecordDataset;
 import io.entrain.session.reading.ReadingLog;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,7 +21,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arrays of an HDF5 file, and of others to which it has links. A field of a dataset of records is an array such as {@code
@@ -46,8 +51,30 @@ public record Hdf5Arrays(
       return file.records(path).orElseThrow();
     }
 
+    private boolean isNumeric() {
+      return field.isEmpty() && file.numeric(path).isPresent();
+    }
+
+    private boolean isReferences() {
+      return field.isEmpty() && !isNumeric() && file.isReferences(path);
+    }
+
     private boolean has(String attribute) {
       return file.hasAttribute(path, attribute);
+    }
+  }
+
+  /** Whether a path is that of an HDF5 file that passes a test. */
+  public static boolean isFileWith(Path path, Predicate<Hdf5File> test) {
+    try {
+      if (!Files.isRegularFile(path) || !Hdf5File.isHdf5(path)) {
+        return false;
+      }
+    } catch (IOException e) {
+      throw IoFailures.reading(path, e);
+    }
+    try (Hdf5File file = Hdf5File.open(path)) {
+      return test.test(file);
     }
   }
 
@@ -68,8 +95,7 @@ public record Hdf5Arrays(
     if (name.address() >= 0) {
       add(name.name(), file, name.name(), name.address());
     } else if (name.file().isEmpty()) {
-      DataFileException reason = new DataFileException(file.path(), name.name(), "is a link to something that does not exist");
-      places.put(name.name(), new Place(file, name.name(), "", name, Optional.of(reason)));
+      refuse(name.name(), "is a link to something that does not exist", null);
     } else {
       addLinked(name, log);
     }
@@ -86,10 +112,12 @@ public record Hdf5Arrays(
         }
       }
     } catch (DataFileException e) {
-      String rule = "is in another file, " + name.file() + ", which cannot be read: " + e.rule();
-      DataFileException reason = new DataFileException(file.path(), name.name(), rule, e);
-      places.put(name.name(), new Place(file, name.name(), "", name, Optional.of(reason)));
+      refuse(name.name(), "is in another file, " + name.file() + ", which cannot be read: " + e.rule(), e);
     }
+  }
+
+  private void refuse(String name, String rule, @Nullable Throwable cause) {
+    places.put(name, new Place(file, name, "", name, Optional.of(new DataFileException(file.path(), name, rule, cause))));
   }
 
   private void add(String name, Hdf5File owner, String path, Object identity) {
@@ -113,9 +141,7 @@ public record Hdf5Arrays(
     }).toList();
     for (String part : parts) {
       places.remove(part);
-      String name = part.substring(0, part.lastIndexOf('/'));
-      DataFileException reason = new DataFileException(file.path(), name, "is a sparse matrix, which is read only if it is saved with -v7");
-      places.put(name, new Place(file, name, "", name, Optional.of(reason)));
+      refuse(part.substring(0, part.lastIndexOf('/')), "is a sparse matrix, which is read only if it is saved with -v7", null);
     }
   }
 
@@ -191,7 +217,7 @@ public record Hdf5Arrays(
   /** Whether an array has numbers that are neither texts nor truth values. */
   public boolean isPlain(String name) {
     Place place = place(name);
-    return place.field().isEmpty() && !codes.containsKey(name) && place.file().numeric(place.path()).isPresent()
+    return place.isNumeric() && !codes.containsKey(name)
         && !place.file().isTruthValues(place.path()) && !attribute(name, MATLAB_CLASS).equals(Optional.of(CHAR));
   }
 
@@ -209,7 +235,7 @@ public record Hdf5Arrays(
   /** A text attribute, or a dataset of this name, of each object that an array refers to; empty if the array has no references. */
   public Optional<List<String>> described(String name, String attribute) {
     Place place = place(name);
-    return isReferences(name) ? Optional.of(place.file().attributesOfReferenced(place.path(), attribute)) : Optional.empty();
+    return place.isReferences() ? Optional.of(place.file().attributesOfReferenced(place.path(), attribute)) : Optional.empty();
   }
 
   @Override
@@ -237,11 +263,11 @@ public record Hdf5Arrays(
     } else if (!place.field().isEmpty()) {
       return place.records().numbers(place.field())
           .orElseThrow(() -> new DataFileException(path(), name, "must be numbers"));
-    } else if (isReferences(name)) {
+    } else if (place.isReferences()) {
       return Arrays.stream(texts(name)).mapToDouble(Condition::number).toArray();
     }
     requirePlain(name);
-    NumericDataset dataset = place.file().dataset(place.path());
+    NumericDataset dataset = stored(name);
     double[] values = scaled(place, dataset.doubles());
     return columnMajor ? AxisOrder.reverse(values, dataset.shape()) : values;
   }
@@ -291,12 +317,12 @@ public record Hdf5Arrays(
       return true;
     } else if (!place.field().isEmpty()) {
       return !place.records().isNumeric(place.field());
-    } else if (isReferences(name)) {
+    } else if (place.isReferences()) {
       List<Referenced> elements = place.file().references(place.path());
       return elements.stream().anyMatch(Hdf5Arrays::isChar)
           && elements.stream().allMatch(element -> isChar(element) || element.empty());
     }
-    return isChar(name) || place.file().numeric(place.path()).isEmpty() && !place.file().isVectors(place.path());
+    return isChar(name) || !place.isNumeric() && !place.file().isVectors(place.path());
   }
 
   private static boolean isChar(Referenced element) {
@@ -305,11 +331,6 @@ public record Hdf5Arrays(
 
   private boolean isChar(String name) {
     return columnMajor && attribute(name, MATLAB_CLASS).equals(Optional.of(CHAR));
-  }
-
-  private boolean isReferences(String name) {
-    Place place = place(name);
-    return place.field().isEmpty() && place.file().numeric(place.path()).isEmpty() && place.file().isReferences(place.path());
   }
 
   @Override
@@ -321,20 +342,20 @@ public record Hdf5Arrays(
       return new String[0];
     } else if (!place.field().isEmpty()) {
       return place.records().numbers(place.field())
-          .map(numbers -> Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new))
+          .map(AttributeTable::cells)
           .orElseGet(() -> place.records().texts(place.field()).stream().map(Hdf5Arrays::plain).toArray(String[]::new));
-    } else if (isReferences(name)) {
+    } else if (place.isReferences()) {
       return place.file().references(place.path()).stream().map(element -> text(name, element)).toArray(String[]::new);
     } else if (isChar(name)) {
-      return rows(place.file().dataset(place.path()));
+      return rows(stored(name));
     }
     requirePlain(name);
-    if (place.file().numeric(place.path()).isEmpty()) {
+    if (!place.isNumeric()) {
       return place.file().texts(place.path()).stream().map(Hdf5Arrays::plain).toArray(String[]::new);
     }
     double[] numbers = numbers(name);
-    return Arrays.stream(numbers).allMatch(number -> !(Math.abs(number) >= 1L << 53)) || !place.file().dataset(place.path()).isWhole()
-        ? Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new)
+    return Arrays.stream(numbers).allMatch(number -> !(Math.abs(number) >= 1L << 53)) || !stored(name).isWhole()
+        ? AttributeTable.cells(numbers)
         : Arrays.stream(place.file().longs(place.path())).mapToObj(Long::toString).toArray(String[]::new);
   }
 
@@ -372,21 +393,19 @@ public record Hdf5Arrays(
   @Override
   public boolean isList(String name) {
     Place place = place(name);
-    return isReferences(name)
+    return place.isReferences()
         ? !isText(name)
-        : place.field().isEmpty() && place.file().numeric(place.path()).isEmpty() && place.file().isVectors(place.path());
+        : place.field().isEmpty() && !place.isNumeric() && place.file().isVectors(place.path());
   }
 
   @Override
   public List<NumberGrid> list(String name) {
     Place place = place(name);
-    if (!isReferences(name)) {
+    if (!place.isReferences()) {
       return place.file().vectors(place.path()).stream().map(vector -> new NumberGrid(new long[] {vector.length}, vector)).toList();
     }
     List<NumberGrid> elements = place.file().references(place.path()).stream().map(this::grid).toList();
-    double[] order = IntStream.range(0, elements.size()).asDoubleStream().toArray();
-    double[] ordered = columnMajor ? AxisOrder.reverse(order, place.file().shapeOfAny(place.path())) : order;
-    return Arrays.stream(ordered).mapToObj(at -> elements.get((int) at)).toList();
+    return columnMajor ? AxisOrder.reverse(elements, place.file().shapeOfAny(place.path())) : elements;
   }
 
   private NumberGrid grid(Referenced element) {

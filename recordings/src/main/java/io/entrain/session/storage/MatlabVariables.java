@@ -120,7 +120,7 @@ public record MatlabVariables(Path path, Map<String, Variable> variables) implem
   public double[] numbers(String name) {
     Variable variable = get(name);
     return variable.isArray()
-        ? AxisOrder.reverse(vector(variable.elements.getFirst()), AxisOrder.reversed(shape(name)))
+        ? grid(variable.elements.getFirst()).values()
         : Arrays.stream(texts(name)).mapToDouble(Condition::number).toArray();
   }
 
@@ -167,7 +167,7 @@ public record MatlabVariables(Path path, Map<String, Variable> variables) implem
     double[] numbers = numbers(name);
     boolean exact = Arrays.stream(numbers).allMatch(number -> Math.abs(number) < 1L << 53);
     return exact || !(variable.elements.getFirst() instanceof Matrix matrix) || !WHOLE.contains(matrix.getType())
-        ? Arrays.stream(numbers).mapToObj(AttributeTable::cell).toArray(String[]::new)
+        ? AttributeTable.cells(numbers)
         : IntStream.range(0, numbers.length).mapToObj(i -> Long.toString(matrix.getLong(i))).toArray(String[]::new);
   }
 
@@ -193,9 +193,7 @@ public record MatlabVariables(Path path, Map<String, Variable> variables) implem
 
   @Override
   public List<NumberGrid> list(String name) {
-    List<Array> elements = get(name).elements;
-    double[] order = IntStream.range(0, elements.size()).asDoubleStream().toArray();
-    return Arrays.stream(AxisOrder.reverse(order, AxisOrder.reversed(shape(name)))).mapToObj(at -> grid(elements.get((int) at))).toList();
+    return AxisOrder.reverse(get(name).elements, AxisOrder.reversed(shape(name))).stream().map(this::grid).toList();
   }
 
   private NumberGrid grid(Array element) {

@@ -55,7 +55,7 @@ public record NamedArray(ArrayFile file, String name, Form form, long[] shape, O
 
   /** Whether it has numbers or texts along at most one dimension. */
   public boolean isVector() {
-    return (form == Form.NUMBERS || form == Form.TEXTS) && Arrays.stream(shape).filter(extent -> extent != 1).count() <= 1;
+    return (form == Form.NUMBERS || form == Form.TEXTS) && AxisOrder.isVector(shape);
   }
 
   /** Whether it has numbers along two or three dimensions. */
@@ -65,7 +65,7 @@ public record NamedArray(ArrayFile file, String name, Form form, long[] shape, O
   }
 
   public long length() {
-    return Arrays.stream(shape).reduce(1, Math::multiplyExact);
+    return AxisOrder.size(shape);
   }
 
   /** The group that contains it, with a slash at its end; empty if none does. */

@@ -1,6 +1,6 @@
 package io.entrain.session.storage;
 
-import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * An element of a list: numbers of one or more dimensions.
@@ -10,7 +10,7 @@ import java.util.Arrays;
 public record NumberGrid(long[] shape, double[] values) {
   /** Whether at most one dimension has more than one element. Nothing is a vector, too. */
   public boolean isVector() {
-    return values.length == 0 || Arrays.stream(shape).filter(extent -> extent != 1).count() <= 1;
+    return values.length == 0 || AxisOrder.isVector(shape);
   }
 
   public int rows() {
@@ -21,14 +21,8 @@ public record NumberGrid(long[] shape, double[] values) {
     return (int) shape[1];
   }
 
-  double at(int row, int column) {
-    return values[row * columns() + column];
-  }
-
   public double[] column(int column) {
-    double[] numbers = new double[rows()];
-    Arrays.setAll(numbers, row -> at(row, column));
-    return numbers;
+    return IntStream.range(0, rows()).mapToDouble(row -> values[row * columns() + column]).toArray();
   }
 
   /** The matrix with rows and columns exchanged. */

@@ -15,7 +15,6 @@ import java.util.zip.ZipFile;
 public record NumpyArchive(Path path, ZipFile zip) implements ArrayFile, AutoCloseable {
   /** Deflate cannot compress better than this. */
   private static final long MAX_RATIO = 1032;
-
   private static final int MAX_ENTRIES = 10_000;
   private static final String SUFFIX = ".npy";
 
@@ -40,52 +39,40 @@ public record NumpyArchive(Path path, ZipFile zip) implements ArrayFile, AutoClo
     List<String> names = new ArrayList<>();
     for (String entry : zip.stream().map(ZipEntry::getName).filter(name -> name.endsWith(SUFFIX)).toList()) {
       String name = entry.substring(0, entry.length() - SUFFIX.length());
-      List<String> fields = fields(name);
-      fields.forEach(field -> names.add(name + "/" + field));
-      if (fields.isEmpty()) {
-        names.add(name);
+      try {
+        header(name).types().keySet().forEach(field -> names.add(field.isEmpty() ? name : name + "/" + field));
+      } catch (DataFileException _) {
+        names.add(name); // reading it reports what is wrong
       }
     }
     return names;
   }
 
-  /** The names of the fields, if an array is a structured one that can be read. */
-  private List<String> fields(String name) throws IOException {
-    try (InputStream in = stream(name)) {
-      return NumpyRecords.fields(NumpyArray.headerText(path, "array " + name, in));
-    } catch (DataFileException _) {
-      return List.of(); // reading it reports what is wrong
-    }
+  /** The field that a name ends with; empty if it is that of a whole array. */
+  private String field(String name) {
+    return zip.getEntry(name + SUFFIX) == null ? name.substring(name.lastIndexOf('/') + 1) : "";
   }
 
-  private InputStream stream(String name) throws IOException {
-    return zip.getInputStream(zip.getEntry(name + SUFFIX));
+  private ZipEntry entry(String name) {
+    return zip.getEntry((field(name).isEmpty() ? name : name.substring(0, name.lastIndexOf('/'))) + SUFFIX);
+  }
+
+  private NumpyHeader header(String name) throws IOException {
+    try (InputStream in = zip.getInputStream(entry(name))) {
+      return NumpyHeader.read(path, "array " + name, in);
+    }
   }
 
   private NumpyArray array(String name) throws IOException {
-    int field = zip.getEntry(name + SUFFIX) == null ? name.lastIndexOf('/') : name.length();
-    String array = name.substring(0, field);
-    ZipEntry entry = zip.getEntry(array + SUFFIX);
-    long limit = Math.min(entry.getSize(), Files.size(path) * MAX_RATIO);
-    try (InputStream in = zip.getInputStream(entry)) {
-      return field == name.length()
-          ? NumpyArray.read(path, "array " + name, in, limit)
-          : NumpyRecords.field(path, "array " + array, in, limit, name.substring(field + 1));
+    try (InputStream in = zip.getInputStream(entry(name))) {
+      long limit = Math.min(entry(name).getSize(), Files.size(path) * MAX_RATIO);
+      return NumpyArray.read(NumpyHeader.read(path, "array " + name, in), field(name), in, limit);
     }
-  }
-
-  private boolean isField(String name) {
-    return zip.getEntry(name + SUFFIX) == null;
   }
 
   @Override
   public long[] shape(String name) throws IOException {
-    if (isField(name)) {
-      return array(name).shape();
-    }
-    try (InputStream in = stream(name)) {
-      return NumpyArray.shape(path, "array " + name, in);
-    }
+    return field(name).isEmpty() ? header(name).shape() : new long[] {array(name).length()};
   }
 
   @Override
@@ -100,32 +87,6 @@ public record NumpyArchive(Path path, ZipFile zip) implements ArrayFile, AutoClo
 
   @Override
   public boolean isText(String name) throws IOException {
-    if (isField(name)) {
-      return array(name).isText();
-    }
-    try (InputStream in = stream(name)) {
-      return NumpyArray.isText(path, "array " + name, in);
-    }
-  }
-
-  /** Lists of vectors are Python objects, which are not read. */
-  @Override
-  public boolean isList(String name) throws IOException {
-    if (!isField(name)) {
-      try (InputStream in = stream(name)) {
-        if (NumpyArray.headerText(path, "array " + name, in).contains("|O")) {
-          throw new DataFileException(
-              path, "array " + name + " contains Python objects, which are not read",
-              "save all spike times in one vector spike_times, and the unit of each spike in spike_clusters; texts with x.astype(str); "
-                  + "and binned trials of different lengths in one array, filled up with NaN");
-        }
-      }
-    }
-    return false;
-  }
-
-  @Override
-  public List<NumberGrid> list(String name) {
-    throw new DataFileException(path, "array " + name, "is not a list");
+    return header(name).isText(field(name));
   }
 }

@@ -34,14 +34,4 @@ public record NumpyFile(Path path, NumpyArray array, String name) implements Arr
   public boolean isText(String name) {
     return array.isText();
   }
-
-  @Override
-  public boolean isList(String name) {
-    return false;
-  }
-
-  @Override
-  public List<NumberGrid> list(String name) {
-    return List.of();
-  }
 }
