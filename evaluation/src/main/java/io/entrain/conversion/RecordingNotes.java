@@ -7,6 +7,7 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.files.JsonFields;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.Trials;
 import java.nio.file.Path;
@@ -42,8 +43,9 @@ public final class RecordingNotes {
    */
   public static List<String> of(ConvertedRecording converted, Path file, Function<SpikeTrains, Optional<String>> whyNoCouplings) {
     List<String> notes = new ArrayList<>();
+    Session session = ConvertedRecording.session(file).orElseThrow();
     if (converted.activity().isPresent()) {
-      List<SessionTrials> sessions = SessionTrials.of(file, ConvertedRecording.session(file).orElseThrow());
+      List<SessionTrials> sessions = SessionTrials.of(file, session);
       whyNoCouplings.apply(sessions.getFirst().read())
           .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));
       double signal = VarianceShare.explainable(sessions, BIN_MS).value();
@@ -62,16 +64,15 @@ public final class RecordingNotes {
     if (converted.trials().rows() == converted.rates().size()) {
       notes.add("no task has more than one trial, so a network also learns noise, and cannot be tested on trials that it has not seen");
     }
-    double seconds = converted.timing().rows() * converted.timing().binWidthS();
+    double seconds = converted.timing().lengthS();
     if (seconds > LONG_S) {
       notes.add(
           String.format(
               Locale.ROOT, "a trial lasts %.0f s, and each loop of a training simulates all of it; --window, such as 0s:10s, takes a part",
               seconds));
     }
-    cut(converted, file).ifPresent(notes::add);
-    boolean aligned = converted.trials().columns().size() > 1;
-    if (aligned && ConvertedRecording.session(file).filter(session -> TrialEvents.of(file, session).isEmpty()).isPresent()) {
+    cut(converted, session.settings(file)).ifPresent(notes::add);
+    if (converted.trials().columns().size() > 1 && TrialEvents.of(file, session).isEmpty()) {
       notes.add(
           "no event of the trials lies in the window, so nothing but its beginning can tell a network the time; choose another --window");
     }
@@ -82,12 +83,11 @@ public final class RecordingNotes {
   private static boolean differInMeanRate(ConvertedRecording converted, int sessions, double signal) {
     int neurons = converted.neurons().rows();
     int tasks = converted.rates().size();
-    double[] ofTrials = converted.trials().numbers(ConvertedRecording.TASK);
+    int[] trials = converted.trialsOfTask();
     double[][] meanHz = new double[neurons][tasks];
     double noise = 0;
     for (int task = 0; task < tasks; task++) {
-      int number = task + 1;
-      double seconds = BIN_MS / 1000 * Arrays.stream(ofTrials).filter(own -> own == number).count() / sessions;
+      double seconds = BIN_MS / 1000 * trials[task] / sessions;
       float[] table = converted.rates().get(task);
       for (int i = 0; i < table.length; i++) {
         double share = (double) table[i] * neurons / table.length;
@@ -101,8 +101,7 @@ public final class RecordingNotes {
   }
 
   /** Says so if the window ends with the shortest trial, and the others go on for much longer. */
-  private static Optional<String> cut(ConvertedRecording converted, Path file) {
-    JsonFields settings = JsonFields.parse(file, converted.provenance()).object("settings");
+  private static Optional<String> cut(ConvertedRecording converted, JsonFields settings) {
     AttributeTable trials = converted.trials();
     if (!settings.has("window") || !settings.text("window").equals(RecordingSource.SHORTEST_TRIAL) || !trials.has(Trials.STOP)) {
       return Optional.empty();
@@ -115,7 +114,7 @@ public final class RecordingNotes {
         IntStream.range(0, task.length).filter(trial -> task[trial] > 0)
             .mapToDouble(trial -> unitsS[trial] * (stop[trial] - zero[trial])).sorted().toArray();
     double median = lengths[lengths.length / 2];
-    double window = converted.timing().rows() * converted.timing().binWidthS();
+    double window = converted.timing().lengthS();
     return median > MUCH_LONGER * window
         ? Optional.of(
             String.format(

@@ -2,6 +2,7 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
@@ -27,10 +28,10 @@ public final class StoredFolds {
   private final Session session;
   private final JsonFields settings;
 
-  private StoredFolds(RecordingFile recording, JsonFields settings) {
+  private StoredFolds(RecordingFile recording) {
     this.recording = recording;
-    this.settings = settings;
     session = recording.session();
+    settings = session.settings(recording.path());
   }
 
   /**
@@ -40,13 +41,11 @@ public final class StoredFolds {
    * @param smoothed whether the network learns the stored, smoothed rates, and not the single trials
    */
   public static void requireSeparate(RecordingFile recording, int heldOutFold, boolean smoothed) {
-    if (heldOutFold == 0 || !recording.session().trials().has("fold")) {
+    if (heldOutFold == 0 || !recording.session().trials().has("fold")
+        || !EarlierRecordings.mayMixFolds(recording.session().provenanceTree())) {
       return;
     }
-    String provenance = recording.session().provenance();
-    Optional<String> leak = EarlierRecordings.mayMixFolds(RecordingIdentity.parse(provenance))
-        ? new StoredFolds(recording, JsonFields.parse(recording.path(), provenance).object("settings")).leak(smoothed)
-        : Optional.empty();
+    Optional<String> leak = new StoredFolds(recording).leak(smoothed);
     if (leak.isPresent()) {
       throw new ConfigException(
           "%s: a network would learn activity of the held-out trials, because %s. Convert the recording again into a new file, "
@@ -70,25 +69,25 @@ public final class StoredFolds {
   /** Whether windows of different folds overlap in some session, if they are longer by this number of bins. */
   private boolean overlap(int moreBins) {
     Timing timing = session.timing();
-    Window window = new Window(0, timing.rows() * timing.binWidthS());
+    Window window = new Window(0, timing.lengthS());
     double[] unitsS = TrialEvents.secondsPerUnit(session.trials(), settings);
     String event = settings.has(TrialEvents.ALIGNMENT) ? settings.text(TrialEvents.ALIGNMENT) : Trials.START;
     return SessionPart.of(session).stream().anyMatch(part -> {
-      int[] used = Arrays.stream(part.trials()).filter(trial -> session.trials().number(ConvertedRecording.TASK, trial) > 0).toArray();
+      int[] used = Indices.where(part.trials(), trial -> session.trials().number(ConvertedRecording.TASK, trial) > 0);
       AttributeTable table = session.trials().select(used);
       Trials trials = new Trials(table, used.length == 0 ? 1 : unitsS[used[0]]);
       int[] folds = Arrays.stream(table.numbers("fold")).mapToInt(fold -> (int) fold).toArray();
       TrialWindows windows = TrialWindows.around(trials.event(event), new Window(0, window.toS() + moreBins * timing.binWidthS()));
       double[] startsS = Arrays.stream(trials.event(Trials.START)).filter(Double::isFinite).toArray();
       return TrialWindows.spanASession(startsS.length == used.length ? startsS : windows.zeroS(), window, 0)
-          && windows.atBorders(IntStream.range(0, used.length).toArray(), folds).cardinality() > 0;
+          && windows.atBorders(Indices.all(used.length), folds).cardinality() > 0;
     });
   }
 
   private static boolean hasCopies(SessionTrials session) {
     List<Trial> trials = session.read().trials();
     int[] tasks = trials.stream().mapToInt(Trial::task).toArray();
-    return RepeatedTrials.withSameActivity(IntStream.range(0, tasks.length).toArray(), tasks, index -> activity(trials.get(index)))
+    return RepeatedTrials.withSameActivity(Indices.all(tasks.length), tasks, index -> activity(trials.get(index)))
         .isPresent();
   }
 

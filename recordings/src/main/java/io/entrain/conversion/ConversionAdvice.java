@@ -2,10 +2,8 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
-import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
-import io.entrain.hdf5.Hdf5File;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.session.Meaning;
@@ -13,14 +11,12 @@ import io.entrain.session.Trials;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,16 +39,8 @@ public final class ConversionAdvice {
     if (!Files.exists(recording)) {
       throw new DataFileException(recording, "cannot be read", "no such file or directory");
     }
-    return (isHdf5(recording) ? ConvertedRecording.session(recording) : Optional.<Session>empty())
+    return ConvertedRecording.session(recording)
         .orElseThrow(() -> new ConfigException(of(recording).orElse(recording + ": must be a file that 'entrain convert' wrote")));
-  }
-
-  private static boolean isHdf5(Path file) {
-    try {
-      return Files.isRegularFile(file) && Hdf5File.isHdf5(file);
-    } catch (IOException _) {
-      return true; // reading it will say why
-    }
   }
 
   /** Says how to convert a recording; empty if the file is not a recording. */
@@ -107,13 +95,9 @@ public final class ConversionAdvice {
 
   /** Whether a column has a few texts, each in several trials. */
   private static boolean isCondition(AttributeTable table, String column) {
-    Map<String, Long> trials = trialsOf(table, column);
-    return trials.size() > 1 && trials.size() <= MOST_CONDITIONS && trials.values().stream().allMatch(count -> count > 1)
-        && trials.keySet().stream().allMatch(value -> Double.isNaN(Condition.number(value)));
-  }
-
-  private static Map<String, Long> trialsOf(AttributeTable table, String column) {
-    return IntStream.range(0, table.rows()).mapToObj(row -> table.text(column, row)).filter(text -> !text.isEmpty())
-        .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    Map<String, int[]> trials = table.groups(column);
+    trials.remove("");
+    return trials.size() > 1 && trials.size() <= MOST_CONDITIONS && trials.values().stream().allMatch(own -> own.length > 1)
+        && Arrays.stream(table.numbers(column)).allMatch(Double::isNaN);
   }
 }

@@ -1,9 +1,6 @@
 package io.entrain.conversion;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
@@ -39,7 +36,8 @@ public final class RecordingIdentity {
   static Conversion complete(Conversion conversion, ObjectNode provenance, ConversionSettings settings, List<Note> notes) {
     ConvertedRecording result = conversion.result();
     AttributeTable used = result.trials().select(conversion.trialChoice().kept()).without(Trials.RECORDED_TASK);
-    List<String> groups = result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, "fold");
+    List<String> groups =
+        result.folds().isEmpty() ? List.of(ConvertedRecording.TASK) : List.of(ConvertedRecording.TASK, ConvertedRecording.FOLD);
     Timing timing = result.timing();
     Stream<String> stimulations = result.stimulations().stream()
         .map(
@@ -79,31 +77,31 @@ public final class RecordingIdentity {
 
   /** Whether both are known to have the same activity, conditions and folds. Their tables may differ. */
   public static boolean haveSameContent(Session one, Session other) {
-    JsonNode content = parse(one.provenance()).path(CONTENT);
-    return content.isTextual() && content.equals(parse(other.provenance()).path(CONTENT));
+    JsonNode content = one.provenanceTree().path(CONTENT);
+    return content.isTextual() && content.equals(other.provenanceTree().path(CONTENT));
   }
 
   /** Whether a recording was converted from a source of this name. */
   public static boolean isMadeFrom(Session recording, Path source) {
-    return parse(recording.provenance()).path("source").asText().equals(source.toString());
+    return recording.provenanceTree().path("source").asText().equals(source.toString());
   }
 
   /** Files without the checksums are compared by their origin. */
   public static boolean areSame(Session one, Session other) {
-    JsonNode first = parse(one.provenance());
-    JsonNode second = parse(other.provenance());
+    JsonNode first = one.provenanceTree();
+    JsonNode second = other.provenanceTree();
     if (first.has(CONTENT) && second.has(CONTENT)) {
       return Stream.of(CONTENT, TABLES).allMatch(name -> first.path(name).equals(second.path(name)));
     }
     // The units have their unsmoothed mean rates, and the attributes from a table of sessions.
-    return haveSameOrigin(one.provenance(), other.provenance())
+    return haveSameOrigin(one, other)
         && !(first.has(EarlierRecordings.RATES) && second.has(EarlierRecordings.RATES)
             && differentCell("neuron", one.neurons(), other.neurons()).isPresent());
   }
 
   /** Says how the tables of a recording differ from the learned ones, if its activity or its sources are the same. */
   public static Optional<String> differenceOfTables(Session learned, Session other) {
-    if (!haveSameContent(learned, other) && !haveSameOrigin(learned.provenance(), other.provenance())) {
+    if (!haveSameContent(learned, other) && !haveSameOrigin(learned, other)) {
       return Optional.empty();
     }
     return differentCell("neuron", learned.neurons(), other.neurons()).or(() -> differentCell("trial", learned.trials(), other.trials()))
@@ -126,18 +124,10 @@ public final class RecordingIdentity {
         .findFirst().map(column -> "the column %s of its %s is %s".formatted(column, kind, other.has(column) ? "new" : "missing"));
   }
 
-  /** Whether two provenances name the same source files and settings. */
-  private static boolean haveSameOrigin(String learned, String provenance) {
-    JsonNode first = parse(learned);
-    JsonNode second = parse(provenance);
-    return first.isMissingNode() || second.isMissingNode() ? learned.equals(provenance) : EarlierRecordings.haveSameOrigin(first, second);
-  }
-
-  static JsonNode parse(String provenance) {
-    try {
-      return new ObjectMapper().readTree(provenance);
-    } catch (JsonProcessingException _) {
-      return JsonNodeFactory.instance.missingNode(); // written by another program
-    }
+  /** Whether both name the same source files and settings. */
+  private static boolean haveSameOrigin(Session one, Session other) {
+    return one.provenanceTree().isMissingNode() || other.provenanceTree().isMissingNode()
+        ? one.provenance().equals(other.provenance())
+        : EarlierRecordings.haveSameOrigin(one.provenanceTree(), other.provenanceTree());
   }
 }

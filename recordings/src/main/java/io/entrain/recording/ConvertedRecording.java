@@ -1,16 +1,19 @@
 package io.entrain.recording;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.entrain.attributes.AttributeDatasets;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
-import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeDatasets;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.entrain.session.storage.Hdf5Arrays;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -141,20 +144,16 @@ public record ConvertedRecording(
 
   /** Name of the dataset with the targets; empty if {@code entrain convert} did not write the file. */
   static Optional<String> targets(Path path) {
-    try {
-      if (!Files.isRegularFile(path) || !Hdf5File.isHdf5(path)) {
-        return Optional.empty();
-      }
-    } catch (IOException e) {
-      throw IoFailures.reading(path, e);
+    if (!Hdf5Arrays.isFileWith(path, ConvertedRecording::isIn)) {
+      return Optional.empty();
     }
     try (Hdf5File file = Hdf5File.open(path)) {
-      return isIn(file) ? Optional.of(file.textAttribute("/", TARGETS)) : Optional.empty();
+      return Optional.of(file.textAttribute("/", TARGETS));
     }
   }
 
   /** Whether {@code entrain convert} wrote a file. */
-  static boolean isIn(Hdf5File file) {
+  private static boolean isIn(Hdf5File file) {
     try {
       return file.hasAttribute("/", TARGETS);
     } catch (DataFileException _) {
@@ -177,6 +176,20 @@ public record ConvertedRecording(
     /** A session without stimulated neurons. */
     public Session(AttributeTable neurons, AttributeTable trials, List<String> tasks, Timing timing, String provenance) {
       this(neurons, trials, tasks, timing, List.of(), provenance);
+    }
+
+    /** The settings of the conversion in the provenance. {@code file}: the file that describes the recording, for messages. */
+    public JsonFields settings(Path file) {
+      return JsonFields.parse(file, provenance).object("settings");
+    }
+
+    /** The provenance as a tree; a missing node if another program has written something else there. */
+    public JsonNode provenanceTree() {
+      try {
+        return new ObjectMapper().readTree(provenance);
+      } catch (JsonProcessingException _) {
+        return MissingNode.getInstance();
+      }
     }
 
     /** Number of tasks without a stimulation. */
@@ -224,13 +237,6 @@ public record ConvertedRecording(
       float[] all = file.floats(name);
       int size = all.length / tasks;
       return IntStream.range(0, tasks).mapToObj(task -> Arrays.copyOfRange(all, task * size, (task + 1) * size)).toList();
-    }
-  }
-
-  /** Whether a file has the spikes of the trials of a single session. */
-  public static boolean hasSpikes(Path path) {
-    try (Hdf5File file = Hdf5File.open(path)) {
-      return file.hasAttribute("/", SpikeDatasets.COUNT) && !PooledActivity.isIn(file);
     }
   }
 

@@ -2,31 +2,54 @@ package io.entrain.recording;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
-import io.entrain.hdf5.Shapes;
+import io.entrain.files.SafeText;
+import io.entrain.recording.TargetSource.Activity;
+import io.entrain.recording.TargetSource.Rows;
+import io.entrain.recording.TargetSource.TimeAxis;
+import io.entrain.session.BinnedRecording;
 import io.entrain.session.format.StoredTables;
-import io.entrain.session.format.StoredTables.Table;
-import java.nio.file.Path;
+import io.entrain.session.storage.AxisOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads recorded activity from tables in files of any format. Never crops or pads: data of the wrong size is rejected. */
 public final class RecordedTableReader {
-  private final TableKind kind;
-  private final List<TableFile> files;
-  private final Optional<TargetSource.TimeAxis> timeAxis;
-  private final RowRange range;
+  private static final int MAX_COLUMNS_SHOWN = 10;
+
+  /** Whether the tables are to be learned, and not the rates of feed-forward neurons. */
+  private final boolean targets;
+  private final boolean rates;
   private final NeuronMap map;
+
+  /** Whether the user chose the rows; if not, the files must have exactly as many as are needed. */
+  private final boolean rowsGiven;
+  private final int firstRow;
+  private final int rows;
+
   private final List<double[]> tables = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private int columns = -1;
 
-  private RecordedTableReader(
-      TableKind kind, List<TableFile> files, Optional<TargetSource.TimeAxis> timeAxis, RowRange range, NeuronMap map) {
-    this.kind = kind;
-    this.files = files;
-    this.timeAxis = timeAxis;
-    this.range = range;
+  private RecordedTableReader(boolean targets, boolean rates, Optional<Rows> chosen, int rows, NeuronMap map) {
+    this.targets = targets;
+    this.rates = rates;
+    this.rows = rows;
     this.map = map;
+    rowsGiven = chosen.isPresent();
+    firstRow = chosen.map(Rows::first).orElse(0);
+    chosen.ifPresent(given -> {
+      String text = "--rows " + given.first() + ":" + given.last();
+      if (given.first() < 0 || given.count() < 1) {
+        throw new ConfigException(text + ": must be the first and the last row, counted from 0");
+      } else if (given.count() != rows) {
+        throw new ConfigException(
+            text + ": selects " + given.count() + " rows, but " + rows + " are needed (train_duration / learn_every)");
+      }
+    });
   }
 
   /**
@@ -37,104 +60,147 @@ public final class RecordedTableReader {
    * @throws ConfigException if the chosen rows are invalid
    */
   public static RecordedTables read(TargetSource source, int rowsNeeded, int neurons) {
-    RowRange range = RowRange.of(source.rows(), rowsNeeded);
     NeuronMap map = source.neuronMap().map(dataset -> NeuronMap.read(dataset, neurons)).orElseGet(() -> NeuronMap.identity(neurons));
-    List<TableFile> files = source.files().stream().map(path -> new TableFile(path, source.dataset())).toList();
-    RecordedTables all = new RecordedTableReader(TableKind.of(source.activity()), files, source.timeAxis(), range, map).read();
-    for (int task : source.tasks()) {
-      if (task >= all.tasks()) {
-        throw new ConfigException("`itasks`: there is no task %d; the files have %d".formatted(task + 1, all.tasks()));
-      }
-    }
-    double[][] chosen = source.tasks().stream().map(task -> all.tables()[task]).toArray(double[][]::new);
-    return chosen.length == 0 ? all : new RecordedTables(all.rows(), all.columns(), chosen, all.columnOfNeuron(), all.notes());
+    return new RecordedTableReader(true, source.activity() instanceof Activity.Rates, source.rows(), rowsNeeded, map)
+        .read(source.files().stream().map(path -> new TableFile(path, source.dataset())).toList(), source.timeAxis(), source.tasks());
   }
 
   /** As {@link #read(TargetSource, int, int)}, for the rates of {@code neurons} feed-forward neurons. */
   public static RecordedTables read(FeedForwardSource source, int rowsNeeded, int neurons) {
-    RowRange range = RowRange.of(source.rows(), rowsNeeded);
-    return new RecordedTableReader(TableKind.FEED_FORWARD_RATES, source.files(), source.timeAxis(), range, NeuronMap.identity(neurons))
-        .read();
+    return new RecordedTableReader(false, true, source.rows(), rowsNeeded, NeuronMap.identity(neurons))
+        .read(source.files(), source.timeAxis(), List.of());
   }
 
-  private RecordedTables read() {
-    List<String> notes = new ArrayList<>();
+  /** {@code tasks}: those to be returned; empty: all. */
+  private RecordedTables read(List<TableFile> files, Optional<TimeAxis> timeAxis, List<Integer> tasks) {
     for (TableFile given : files) {
       try (StoredTables file = StoredTables.open(given.path())) {
-        readTables(file, TableDatasets.choose(file, given.dataset(), kind, this::fits), notes);
+        TableDataset dataset = TableDataset.of(file, given.dataset(), targets, this::fits);
+        if (files.size() > 1 && dataset.values().shape().length > 2) {
+          throw dataset.refusal("", "must have 2 dimensions, because each file contains one task");
+        }
+        boolean timeFirst = isTimeFirst(dataset, timeAxis.or(() -> ConvertedRecording.targets(file.path()).map(_ -> TimeAxis.FIRST)));
+        long found = timeFirst ? dataset.last() : dataset.first();
+        if (found > Integer.MAX_VALUE / rows) {
+          throw dataset.refusal(" has " + found + " columns", "too many for one table");
+        } else if (columns >= 0 && columns != found) {
+          throw dataset.refusal(" has " + found + " columns", "must have " + columns + ", like " + files.getFirst().path());
+        }
+        columns = (int) found;
+        readTables(dataset, timeFirst);
       }
     }
-    return new RecordedTables(range.count(), columns, tables.toArray(double[][]::new), map.columns(), notes);
+    for (int task : tasks) {
+      if (task >= tables.size()) {
+        throw new ConfigException("`itasks`: there is no task %d; the files have %d".formatted(task + 1, tables.size()));
+      }
+    }
+    Stream<double[]> chosen = tasks.isEmpty() ? tables.stream() : tasks.stream().map(tables::get);
+    return new RecordedTables(rows, columns, chosen.toArray(double[][]::new), map.columns(), notes);
   }
 
-  /** Whether the tables can have this shape. */
   private boolean fits(long[] shape) {
-    long first = shape[shape.length - 2];
-    long last = shape[shape.length - 1];
-    return range.fits(first) && map.fits(last) || range.fits(last) && map.fits(first);
+    return fits(shape[shape.length - 2], shape[shape.length - 1]) || fits(shape[shape.length - 1], shape[shape.length - 2]);
   }
 
-  private void readTables(StoredTables file, String name, List<String> notes) {
-    Table dataset = file.table(name);
-    long[] shape = dataset.shape();
-    String what = "dataset " + name + " (" + Shapes.describe(shape) + ")";
-    boolean single = shape.length == 2;
-    if (!single && files.size() > 1) {
-      throw new DataFileException(file.path(), what, "must have 2 dimensions, because each file contains one task");
+  private boolean fits(long rowsFound, long columnsFound) {
+    return rowsFit(rowsFound) && map.fits(columnsFound);
+  }
+
+  private boolean rowsFit(long found) {
+    return rowsGiven ? found >= firstRow + (long) rows : found == rows;
+  }
+
+  /**
+   * Finds the time axis from the user's choice or from the sizes. If only one axis has the right size, the other one is reported.
+   *
+   * @throws DataFileException if the sizes fit neither axis, or both
+   */
+  private boolean isTimeFirst(TableDataset dataset, Optional<TimeAxis> chosen) {
+    long first = dataset.first();
+    long last = dataset.last();
+    String neededRows = rowsGiven
+        ? "rows " + firstRow + " to " + (firstRow + rows - 1) + " (counted from 0)"
+        : rows + " rows (train_duration / learn_every)";
+    String neededColumns = map.complete()
+        ? map.columns().length + " columns, one per " + (targets ? "neuron" : "feed-forward neuron")
+        : "at least " + map.columnsNeeded() + " columns for the neuron map";
+    boolean timeFirst;
+    if (chosen.isPresent()) {
+      timeFirst = chosen.get() == TimeAxis.FIRST;
+    } else if (map.fits(first) != map.fits(last)) {
+      timeFirst = map.fits(last);
+    } else if (rowsFit(first) != rowsFit(last)) {
+      timeFirst = rowsFit(first);
+    } else {
+      throw fits(first, last)
+          ? dataset.openTimeAxis()
+          : dataset.refusal(" has the wrong size", "needs " + neededRows + " and " + neededColumns);
     }
-    if (!single && shape[0] == 0) {
-      throw new DataFileException(file.path(), what, "must contain at least one task");
+    long rowsFound = timeFirst ? first : last;
+    long columnsFound = timeFirst ? last : first;
+    if (!map.fits(columnsFound)) {
+      String advice = targets ? "; to train only some neurons, use --neuron-map" : "; or set LX = " + columnsFound + " in entrain.conf";
+      throw dataset.refusal(" has " + columnsFound + " columns", "needs " + neededColumns + (map.complete() ? advice : ""));
+    } else if (!rowsFit(rowsFound)) {
+      String advice = !rowsGiven && rowsFound > rows ? "; choose them, for instance with --rows 0:" + (rows - 1) : "";
+      throw dataset.refusal(" has " + rowsFound + " rows", "needs " + neededRows + advice);
     }
-    long first = shape[shape.length - 2];
-    long last = shape[shape.length - 1];
-    boolean timeFirst =
-        new TableAxes(file.path(), what, kind, range, map).timeAxis(first, last, timeAxis.or(() -> writtenAxis(file.path())))
-            == TargetSource.TimeAxis.FIRST;
-    long tasks = single ? 1 : shape[0];
-    requireSameColumns(file.path(), what, timeFirst ? last : first);
-    dataset.requirePlausible(tasks * range.count() * columns);
-    RecordedTableCheck check = new RecordedTableCheck(kind, range.count(), columns, range.first(), map.used());
+    return timeFirst;
+  }
+
+  private void readTables(TableDataset dataset, boolean timeFirst) {
+    boolean single = dataset.values().shape().length == 2;
+    long tasks = single ? 1 : dataset.values().shape()[0];
+    dataset.values().requirePlausible(tasks * rows * columns);
     for (long task = 0; task < tasks; task++) {
-      double[] table = timeFirst ? rows(dataset, task * first * last) : transposedRows(dataset, task * first * last, last);
-      check.requireValid(file.path(), single ? what : what + ", task " + (task + 1) + ",", table);
-      if (kind.isTarget()) {
-        notes.addAll(check.constantColumns(tables.size(), table));
+      long start = task * dataset.first() * dataset.last();
+      double[] table = new double[rows * columns];
+      if (timeFirst) {
+        dataset.values().read(start + (long) firstRow * columns, table, 0, table.length);
+      } else {
+        for (int column = 0; column < columns; column++) {
+          dataset.values().read(start + column * dataset.last() + firstRow, table, column * rows, rows);
+        }
+        table = AxisOrder.reverse(table, new long[] {columns, rows});
       }
+      requireValid(dataset, single ? "" : ", task " + (task + 1) + ",", table);
+      noteConstantColumns(table);
       tables.add(table);
     }
   }
 
-  /** The time axis in files that {@code entrain convert} wrote. */
-  private static Optional<TargetSource.TimeAxis> writtenAxis(Path file) {
-    return ConvertedRecording.targets(file).map(_ -> TargetSource.TimeAxis.FIRST);
-  }
-
-  private void requireSameColumns(Path file, String what, long found) {
-    if (found > Integer.MAX_VALUE / range.count()) {
-      throw new DataFileException(file, what + " has " + found + " columns", "too many for one table");
-    }
-    if (columns >= 0 && columns != found) {
-      throw new DataFileException(
-          file, what + " has " + found + " columns", "must have " + columns + ", like " + files.getFirst().path());
-    }
-    columns = (int) found;
-  }
-
-  private double[] rows(Table dataset, long start) {
-    double[] table = new double[Math.multiplyExact(range.count(), columns)];
-    dataset.read(start + (long) range.first() * columns, table, 0, table.length);
-    return table;
-  }
-
-  private double[] transposedRows(Table dataset, long start, long rowsInFile) {
-    double[] table = new double[Math.multiplyExact(range.count(), columns)];
-    double[] series = new double[range.count()];
-    for (int column = 0; column < columns; column++) {
-      dataset.read(start + column * rowsInFile + range.first(), series, 0, series.length);
-      for (int row = 0; row < series.length; row++) {
-        table[row * columns + column] = series[row];
+  /** Checks the columns that are used. Rates that are negative by a rounding error become 0. */
+  private void requireValid(TableDataset dataset, String task, double[] table) {
+    double least = BinnedRecording.leastError(table);
+    Arrays.setAll(table, i -> rates && table[i] < 0 && table[i] >= least ? 0 : table[i]);
+    int[] used = map.used();
+    for (int row = 0; row < rows; row++) {
+      for (int column : used) {
+        double value = table[row * columns + column];
+        if (!Double.isFinite(value) || rates && value < 0) {
+          throw dataset.refusal(
+              task + " contains " + value + " in row " + (firstRow + row) + ", column " + column + " (counted from 0)", ruleAgainst(value));
+        }
       }
     }
-    return table;
+  }
+
+  private String ruleAgainst(double value) {
+    if (Double.isNaN(value)) {
+      return targets ? "targets must be numbers; --neuron-map can exclude the column" : "rates must be numbers";
+    }
+    return Double.isFinite(value) ? "rates must not be negative" : (targets ? "targets" : "rates") + " must be finite";
+  }
+
+  private void noteConstantColumns(double[] table) {
+    List<Integer> constant = Arrays.stream(map.used())
+        .filter(column -> IntStream.range(1, rows).allMatch(row -> table[row * columns + column] == table[column])).boxed().toList();
+    if (targets && !constant.isEmpty()) {
+      notes.add(
+          "task %d: %s constant and will have no correlation: %s (counted from 0); columns are neurons".formatted(
+              tables.size() + 1, constant.size() == 1 ? "1 column is" : constant.size() + " columns are",
+              SafeText.list(constant, MAX_COLUMNS_SHOWN, String::valueOf)));
+    }
   }
 }

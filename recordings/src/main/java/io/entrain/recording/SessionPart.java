@@ -1,9 +1,8 @@
 package io.entrain.recording;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.expression.Condition;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.ConvertedRecording.Session;
@@ -39,13 +38,12 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
 
   /** The only part of a recording with these numbers of neurons, trials and tasks. */
   public static SessionPart whole(int neurons, int trials, int tasks) {
-    return new SessionPart(
-        "", "", IntStream.range(0, neurons).toArray(), IntStream.range(0, trials).toArray(), IntStream.range(0, tasks).toArray());
+    return new SessionPart("", "", Indices.all(neurons), Indices.all(trials), Indices.all(tasks));
   }
 
   /** All parts of a recording. */
   public static List<SessionPart> of(Session recording) {
-    List<String> names = names(recording);
+    List<String> names = recording.provenanceTree().path(SESSIONS).valueStream().map(JsonNode::asText).toList();
     if (names.isEmpty()) {
       return List.of(whole(recording.neurons().rows(), recording.trials().rows(), recording.tasks().size()));
     }
@@ -58,14 +56,6 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
       int[] tasks = Arrays.stream(rows).filter(row -> task[row] > 0).map(row -> (int) task[row] - 1).distinct().sorted().toArray();
       return new SessionPart(name, SESSIONS + "/" + (index + 1) + "/", neurons.getOrDefault(name, new int[0]), rows, tasks);
     }).toList();
-  }
-
-  private static List<String> names(Session recording) {
-    try {
-      return new ObjectMapper().readTree(recording.provenance()).path(SESSIONS).valueStream().map(JsonNode::asText).toList();
-    } catch (JsonProcessingException _) {
-      return List.of(); // written by another program
-    }
   }
 
   /** Applies a function to each session, with bounded parallelism so that the loaded trials fit into memory. */
@@ -149,6 +139,6 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
   /** Renames the column of sessions, which the table must have. */
   public static AttributeTable withoutSessions(AttributeTable table) {
     String written = table.columns().stream().filter(COLUMN::equalsIgnoreCase).findFirst().orElseThrow();
-    return table.with(REPLACED_COLUMN, table.texts(COLUMN).toArray(String[]::new)).without(written);
+    return table.withCopy(REPLACED_COLUMN, COLUMN).without(written);
   }
 }

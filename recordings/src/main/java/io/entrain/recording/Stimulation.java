@@ -4,6 +4,7 @@ import io.entrain.config.expression.ValueText;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.BitSets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,10 +101,8 @@ public record Stimulation(
    * @param recorded index in this recording of each neuron of the network; negative: none
    */
   public Stimulation of(int networkNeurons, IntUnaryOperator recorded) {
-    BitSet own = new BitSet();
-    IntStream.range(0, networkNeurons).filter(neuron -> recorded.applyAsInt(neuron) >= 0 && neurons.get(recorded.applyAsInt(neuron)))
-        .forEach(own::set);
-    return withNeurons(own);
+    return withNeurons(
+        BitSets.of(IntStream.range(0, networkNeurons).filter(i -> recorded.applyAsInt(i) >= 0 && stimulates(recorded.applyAsInt(i)))));
   }
 
   /**
@@ -141,8 +140,7 @@ public record Stimulation(
       writer.ints(TASK, all.stream().mapToInt(each -> each.task + 1).toArray())
           .ints(UNDISTURBED, all.stream().mapToInt(each -> each.undisturbed + 1).toArray())
           .texts(NAME, all.stream().map(Stimulation::name).toList())
-          .doubles(
-              WINDOW, all.stream().flatMapToDouble(each -> Arrays.stream(new double[] {each.fromMs, each.toMs})).toArray(), all.size(), 2)
+          .array(WINDOW, all.stream().map(each -> new double[] {each.fromMs, each.toMs}).toArray(double[][]::new))
           .unit(WINDOW, "ms")
           .ints(
               NEURONS, all.stream().flatMapToInt(each -> IntStream.range(0, neurons).map(i -> each.neurons.get(i) ? 1 : 0)).toArray(),
@@ -202,8 +200,7 @@ public record Stimulation(
     List<Stimulation> all = new ArrayList<>();
     for (int i = 0; i < task.length; i++) {
       int[] ofTask = stimulated[i];
-      BitSet own = new BitSet();
-      IntStream.range(0, neurons).filter(neuron -> ofTask[neuron] != 0).forEach(own::set);
+      BitSet own = BitSets.of(IntStream.range(0, neurons).filter(neuron -> ofTask[neuron] != 0));
       Dose dose = new Dose(Dose.Direction.of(directions[i]), intensities.get(i));
       all.add(
           new Stimulation(

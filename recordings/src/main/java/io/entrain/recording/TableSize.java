@@ -1,13 +1,11 @@
 package io.entrain.recording;
 
 import io.entrain.files.DataFileException;
-import io.entrain.hdf5.Shapes;
 import io.entrain.recording.TargetSource.Rows;
 import io.entrain.recording.TargetSource.TimeAxis;
 import io.entrain.session.bins.Smoothness;
 import io.entrain.session.format.StoredTables;
 import io.entrain.session.format.StoredTables.Table;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -27,29 +25,15 @@ public record TableSize(TimeAxis timeAxis, int rows, int columns) {
    * @throws DataFileException if the last axis would be that of time, but it could as well be the other one, because the cells are sorted
    */
   public static TableSize of(TargetSource source) {
-    Path path = source.files().getFirst();
-    try (StoredTables file = StoredTables.open(path)) {
-      String name = TableDatasets.choose(file, source.dataset(), TableKind.of(source.activity()), _ -> false);
-      Table dataset = file.table(name);
-      long[] shape = dataset.shape();
-      String what = "dataset " + name + " (" + Shapes.describe(shape) + ")";
-      long first = shape[shape.length - 2];
-      long last = shape[shape.length - 1];
-      if (first == 0 || last == 0) {
-        throw new DataFileException(path, what, "has no values");
-      }
-      dataset.requirePlausible(first * last);
-      TimeAxis axis = source.timeAxis().or(() -> continuousAxis(dataset, Math.toIntExact(first), Math.toIntExact(last))).orElseThrow(
-          () -> new DataFileException(
-              path, what + " could have time on either axis", "choose one with --time-axis first or --time-axis last"));
+    try (StoredTables file = StoredTables.open(source.files().getFirst())) {
+      TableDataset dataset = TableDataset.of(file, source.dataset(), true, _ -> false);
+      dataset.values().requirePlausible(dataset.first() * dataset.last());
+      int first = Math.toIntExact(dataset.first());
+      int last = Math.toIntExact(dataset.last());
+      TimeAxis axis = source.timeAxis().or(() -> continuousAxis(dataset.values(), first, last)).orElseThrow(dataset::openTimeAxis);
       boolean timeFirst = axis == TimeAxis.FIRST;
-      int rows = source.rows().map(TableSize::count).orElseGet(() -> Math.toIntExact(timeFirst ? first : last));
-      return new TableSize(axis, rows, Math.toIntExact(timeFirst ? last : first));
+      return new TableSize(axis, source.rows().map(Rows::count).orElse(timeFirst ? first : last), timeFirst ? last : first);
     }
-  }
-
-  private static int count(Rows rows) {
-    return rows.last() - rows.first() + 1;
   }
 
   /** The time axis. Programs store time first, so that the last axis needs clear signs; without them, the result is empty. */

@@ -78,5 +78,9 @@ public record TargetSource(
   }
 
   /** Rows of the files, counted from 0; both ends are included. */
-  public record Rows(int first, int last) {}
+  public record Rows(int first, int last) {
+    int count() {
+      return last - first + 1;
+    }
+  }
 }

@@ -26,11 +26,11 @@ public final class TrialRates {
    *     were not observed all the time
    */
   public static Optional<List<double[]>> of(Path recording, Session session) {
-    if (!ConvertedRecording.hasSpikes(recording) || session.neurons().has(OBSERVED)) {
-      return Optional.empty();
-    }
     SpikeDatasets.Content spikes;
     try (Hdf5File file = Hdf5File.open(recording)) {
+      if (!file.hasAttribute("/", SpikeDatasets.COUNT) || PooledActivity.isIn(file) || session.neurons().has(OBSERVED)) {
+        return Optional.empty();
+      }
       spikes = SpikeDatasets.read(file);
     }
     SmoothingKernel kernel = TrialEvents.describe(recording, session).smoothing();

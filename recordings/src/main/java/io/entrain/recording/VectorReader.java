@@ -5,8 +5,8 @@ import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.hdf5.Shapes;
+import io.entrain.session.storage.AxisOrder;
 import java.nio.file.Path;
-import java.util.stream.LongStream;
 
 /** Reads vectors, with one number per neuron or per target column. */
 public final class VectorReader {
@@ -26,8 +26,7 @@ public final class VectorReader {
     try (Hdf5File file = Hdf5File.open(path)) {
       NumericDataset dataset = file.dataset(name);
       long[] shape = dataset.shape();
-      boolean vector = LongStream.of(shape).filter(extent -> extent != 1).count() <= 1;
-      if (!vector || dataset.length() != length) {
+      if (!AxisOrder.isVector(shape) || dataset.length() != length) {
         throw new DataFileException(path, "dataset " + name + " (" + Shapes.describe(shape) + ")", "must be a vector of length " + length);
       }
       double[] values = dataset.doubles();
