@@ -60,10 +60,16 @@ public final class AttributeCsv {
         TableLimits.requireCharacters(file, characters);
         TableLimits.requireCells(file, Math.max(rows.size(), reader.minRows()) * reader.header().size());
       }
-      for (int column = 0; column < reader.header().size(); column++) {
-        DoubtfulCells.note(reader.header().get(column), column, rows, notes);
+      AttributeTable table = AttributeTable.ofRows(rows.size());
+      for (int column : Indices.all(reader.header().size())) {
+        String name = reader.header().get(column);
+        if (table.columns().contains(AttributeTable.columnName(name))) {
+          throw new DataFileException(file, "column " + name + " appears twice", "names of columns must differ");
+        }
+        DoubtfulCells.note(name, column, rows, notes);
+        table = table.withTexts(name, row -> rows.get(row).text(column));
       }
-      return table(file, reader.header(), rows);
+      return table;
     }
   }
 
@@ -77,18 +83,6 @@ public final class AttributeCsv {
     }
   }
 
-  private static AttributeTable table(Path file, List<String> header, List<Row> rows) {
-    AttributeTable table = AttributeTable.ofRows(rows.size());
-    for (int column = 0; column < header.size(); column++) {
-      int current = column;
-      if (table.columns().contains(AttributeTable.columnName(header.get(column)))) {
-        throw new DataFileException(file, "column " + header.get(column) + " appears twice", "names of columns must differ");
-      }
-      table = table.with(header.get(column), rows.stream().map(row -> row.cells().get(current)).toArray(String[]::new));
-    }
-    return table;
-  }
-
   public static void write(Path file, AttributeTable table) {
     AtomicFile.writeText(file, text(table));
   }
@@ -97,10 +91,7 @@ public final class AttributeCsv {
     StringWriter text = new StringWriter();
     try (CsvWriter writer = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(text)) {
       SpreadsheetText.writeRow(writer, table.columns());
-      for (int row = 0; row < table.rows(); row++) {
-        int current = row;
-        SpreadsheetText.writeRow(writer, table.columns().stream().map(column -> table.text(column, current)).toList());
-      }
+      table.keys(table.columns()).forEach(row -> SpreadsheetText.writeRow(writer, row));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,17 +5,13 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Attribute tables in HDF5 files: a group with a dataset of texts for each column. */
 public final class AttributeDatasets {
   private AttributeDatasets() {}
 
   public static void add(Hdf5Writer writer, String group, AttributeTable table) {
-    for (String column : table.columns()) {
-      List<String> cells = IntStream.range(0, table.rows()).mapToObj(row -> table.text(column, row)).toList();
-      writer.texts(group + "/" + column, cells);
-    }
+    table.columns().forEach(column -> writer.texts(group + "/" + column, table.texts(column)));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.entrain.attributes;
 
 import io.entrain.attributes.TableReader.Row;
-import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import java.util.List;
 import java.util.Locale;
@@ -21,13 +20,13 @@ final class DoubtfulCells {
    * @param column its position in the rows
    */
   static void note(String name, int column, List<Row> rows, Consumer<String> notes) {
-    List<Row> filled = rows.stream().filter(row -> !isMissing(row.cells().get(column))).toList();
-    List<Row> texts = filled.stream().filter(row -> Double.isNaN(Condition.number(row.cells().get(column)))).toList();
+    List<Row> filled = rows.stream().filter(row -> !isMissing(row.text(column))).toList();
+    List<Row> texts = filled.stream().filter(row -> Double.isNaN(row.number(column))).toList();
     if (!texts.isEmpty() && 2 * texts.size() < filled.size()) {
       Row first = texts.getFirst();
       String more = texts.size() > 1 ? ", and texts in " + (texts.size() - 1) + " more" : "";
       notes.accept(
-          name + " has " + SafeText.quoted(first.cells().get(column)) + " in line " + first.line() + more + "; the others are numbers");
+          name + " has " + SafeText.quoted(first.text(column)) + " in line " + first.line() + more + "; the others are numbers");
     }
   }
 

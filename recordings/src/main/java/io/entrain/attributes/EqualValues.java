@@ -44,7 +44,7 @@ public final class EqualValues {
   /** Returns a table with the canonical values in a column, if it has that column. */
   public AttributeTable canonical(AttributeTable table, String column) {
     return table.columns().stream().filter(column::equalsIgnoreCase).min(Comparator.comparing(name -> !name.equals(column)))
-        .map(name -> table.with(name, table.texts(name).stream().map(this::canonical).toArray(String[]::new))).orElse(table);
+        .map(name -> table.withTexts(name, row -> canonical(table.text(name, row)))).orElse(table);
   }
 
   /** Whether two cells differ at most in their spelling. */

@@ -1,6 +1,7 @@
 package io.entrain.attributes;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.TextFile;
@@ -14,14 +15,12 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Enumeration;
-import java.util.Iterator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** Tells the formats of tables apart, and opens them. */
@@ -125,37 +124,22 @@ public final class TableFiles {
 
   /** The files of one table in a folder, which the threads of a simulator have written; none if it has no such table, or several. */
   public static List<Path> partsIn(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      List<Path> parts = files.filter(file -> PART.matcher(String.valueOf(file.getFileName())).matches()).sorted().toList();
-      long tables = parts.stream().map(file -> PART.matcher(String.valueOf(file.getFileName())).replaceFirst("$1")).distinct().count();
-      return tables == 1 ? parts : List.of();
-    }
+    List<String> parts =
+        Files.isDirectory(folder) ? Directories.names(folder).stream().filter(PART.asMatchPredicate()).toList() : List.of();
+    long tables = parts.stream().map(name -> PART.matcher(name).replaceFirst("$1")).distinct().count();
+    return tables == 1 ? parts.stream().map(folder::resolve).toList() : List.of();
   }
 
   /** Opens each file only when the one before it has ended. */
-  @SuppressWarnings("JdkObsolete") // SequenceInputStream takes only an Enumeration
   private static BufferedReader joined(List<Path> parts) {
-    Iterator<Path> files = parts.iterator();
-    Enumeration<InputStream> streams = new Enumeration<>() {
-      @Override
-      public boolean hasMoreElements() {
-        return files.hasNext();
+    List<InputStream> streams = Indices.view(parts.size(), part -> {
+      try {
+        return new SequenceInputStream(Files.newInputStream(parts.get(part)), new ByteArrayInputStream(new byte[] {'\n'}));
+      } catch (IOException e) {
+        throw IoFailures.reading(parts.get(part), e);
       }
-
-      @Override
-      public InputStream nextElement() {
-        Path file = files.next();
-        try {
-          return new SequenceInputStream(Files.newInputStream(file), new ByteArrayInputStream(new byte[] {'\n'}));
-        } catch (IOException e) {
-          throw IoFailures.reading(file, e);
-        }
-      }
-    };
-    return new BufferedReader(new InputStreamReader(new SequenceInputStream(streams), StandardCharsets.UTF_8));
+    });
+    return new BufferedReader(new InputStreamReader(new SequenceInputStream(Collections.enumeration(streams)), StandardCharsets.UTF_8));
   }
 
   /** The refusal of a format, with the command that converts it. {@code function}: that of pandas which reads it. */

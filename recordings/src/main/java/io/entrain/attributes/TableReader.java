@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -66,17 +65,7 @@ public final class TableReader implements AutoCloseable {
 
     /** A view of all cells as texts. */
     public List<String> cells() {
-      return new AbstractList<>() {
-        @Override
-        public String get(int column) {
-          return text(column);
-        }
-
-        @Override
-        public int size() {
-          return values.size();
-        }
-      };
+      return Indices.view(values.size(), this::text);
     }
 
     boolean isBlank() {
@@ -122,7 +111,7 @@ public final class TableReader implements AutoCloseable {
    * @param notes receives what the user should know about the file
    */
   public static TableReader open(Path file, Consumer<String> notes) {
-    return open(file, "", notes, true, UnaryOperator.identity());
+    return openSheet(file, "", notes);
   }
 
   /** Opens a sheet of a workbook. An empty name stands for the first one, or for the only table of another file. */

@@ -3,12 +3,12 @@ package io.entrain.session.format;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.Role;
 import io.entrain.session.storage.NumberGrid;
 import io.entrain.session.storage.NumpyArray;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The files of one object in a folder of the ALF convention, by attribute. Names are {@code
@@ -33,16 +32,15 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
       Pattern.compile("(?:_[a-zA-Z0-9]+_)?(spikes|clusters|channels|trials)\\.(\\w+)((?:\\.[\\w-]+)*)\\.(npy|tsv|csv|pqt)");
   private static final Pattern REVISION = Pattern.compile("#.+#");
 
-  /** The end of a name that says which part of an array a file has. */
-  private static final Pattern PART = Pattern.compile("(.*?)(\\d{1,9})");
-
   /** Reads the names of the files. */
-  static AlfFiles of(Path folder, String object) throws IOException {
-    AlfFiles found = new AlfFiles(folder, object, new TreeMap<>());
-    for (Path revision : revisions(folder)) {
-      found.add(revision);
+  static AlfFiles of(Path folder, String object) {
+    Map<String, List<Path>> files = new TreeMap<>(filesIn(folder, object));
+    for (Path revision : SessionFolder.content(folder)) {
+      if (isRevision(revision) && Files.isDirectory(revision)) {
+        files.putAll(filesIn(revision, object));
+      }
     }
-    return found;
+    return new AlfFiles(folder, object, files);
   }
 
   static boolean isRevision(Path folder) {
@@ -54,44 +52,29 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     return name.matches() && name.group(1).equals("spikes") && name.group(2).matches("times(_.+)?");
   }
 
-  /** A folder after those of its revisions, the newest first. */
-  private static List<Path> revisions(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      List<Path> newest = files.filter(file -> isRevision(file) && Files.isDirectory(file)).sorted(Comparator.reverseOrder()).toList();
-      return Stream.concat(newest.stream(), Stream.of(folder)).toList();
-    }
-  }
-
-  private void add(Path revision) throws IOException {
-    Map<String, List<Path>> own = new TreeMap<>();
-    try (Stream<Path> all = Files.list(revision)) {
-      for (Path file : all.sorted().toList()) {
-        Matcher name = NAME.matcher(file.getFileName().toString());
-        if (name.matches() && name.group(1).equals(object)) {
-          Path table = file.resolveSibling(file.getFileName().toString().replaceFirst("pqt$", "csv"));
-          if (!name.group(4).equals("pqt") || !Files.exists(table)) {
-            own.computeIfAbsent(name.group(2), _ -> new ArrayList<>()).add(file);
-          }
-        }
+  /** The files of each attribute in the order of their parts; one without extra parts alone, if there is one. */
+  private static Map<String, List<Path>> filesIn(Path folder, String object) {
+    Map<String, List<Path>> files = new TreeMap<>();
+    for (String file : Directories.names(folder)) {
+      Matcher name = NAME.matcher(file);
+      boolean savedAsCsv = file.endsWith("pqt") && Files.exists(folder.resolve(file.replaceFirst("pqt$", "csv")));
+      if (name.matches() && name.group(1).equals(object) && !savedAsCsv) {
+        files.computeIfAbsent(name.group(2), _ -> new ArrayList<>()).add(folder.resolve(file));
       }
     }
-    own.forEach((attribute, found) -> files.putIfAbsent(attribute, parts(found)));
-  }
-
-  /** The files of an attribute in the order of their parts; one without extra parts alone, if there is one. */
-  private static List<Path> parts(List<Path> files) {
-    Optional<Path> whole = files.stream().filter(file -> extra(file).isEmpty()).findFirst();
-    return whole.map(List::of).orElseGet(() -> files.stream().sorted(Comparator.comparingDouble(AlfFiles::part)).toList());
+    files.replaceAll(
+        (_, parts) -> parts.stream().filter(file -> extra(file).isEmpty()).findFirst().map(List::of)
+            .orElseGet(() -> parts.stream().sorted(Comparator.comparingDouble(AlfFiles::part)).toList()));
+    return files;
   }
 
   private static String extra(Path file) {
-    Matcher name = NAME.matcher(file.getFileName().toString());
-    return name.matches() ? name.group(3) : "";
+    return NAME.matcher(file.getFileName().toString()).replaceFirst("$3");
   }
 
+  /** The number at the end of the extra parts of a name; 0 if there is none. */
   private static double part(Path file) {
-    Matcher part = PART.matcher(extra(file));
-    return part.matches() ? Double.parseDouble(part.group(2)) : 0;
+    return Double.parseDouble("0" + extra(file).replaceFirst("^.*\\D", ""));
   }
 
   /** An attribute on the common clock, or else on another one, which the end of its name says, as in {@code times_ephysClock}. */
@@ -122,13 +105,8 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     Map<String, AttributeTable> columns = new TreeMap<>();
     files.forEach((attribute, parts) -> {
       String name = parts.getFirst().getFileName().toString();
-      if (attribute.startsWith("waveforms") || attribute.startsWith("template")) {
-        log.ignore(names(attribute), "it has several values for each of the " + object);
-        return;
-      }
       try {
-        boolean array = parts.getFirst().toString().endsWith(".npy");
-        AttributeTable column = array ? column(attribute, read(attribute, log)) : AttributeCsv.read(log.read(parts.getFirst()), log::note);
+        AttributeTable column = column(attribute, parts.getFirst(), log);
         if (column.columns().isEmpty()) {
           log.ignore(names(attribute), "it has several values for each of the " + object);
         } else {
@@ -150,8 +128,14 @@ record AlfFiles(Path folder, String object, Map<String, List<Path>> files) {
     names(attribute).forEach(name -> log.use(name, role));
   }
 
-  /** An array with one value for each element, or with intervals on the common clock; no columns if it is another one. */
-  private AttributeTable column(String name, NumpyArray array) {
+  /** A table, an array with one value for each element, or intervals on the common clock; no columns if it is something else. */
+  private AttributeTable column(String name, Path file, ReadingLog log) {
+    if (name.startsWith("waveforms") || name.startsWith("template")) {
+      return AttributeTable.ofRows(0);
+    } else if (!file.toString().endsWith(".npy")) {
+      return AttributeCsv.read(log.read(file), log::note);
+    }
+    NumpyArray array = read(name, log);
     int rows = array.shape().length == 0 ? 1 : (int) array.shape()[0];
     if (array.length() == rows) {
       return AttributeTable.ofRows(rows).with(name, array.texts());

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -42,7 +41,8 @@ final class AlfFormat implements RecordingFormat {
   /** Columns of clusters with the quality as a text, best first. */
   private static final List<String> QUALITIES = List.of("ks2_label", "group", "KSLabel");
 
-  /** What the numbers of {@code clusters._phy_annotation} mean. */
+  /** The column of clusters with the quality as a number, and what the numbers mean. */
+  private static final String ANNOTATION = "_phy_annotation";
   private static final List<String> ANNOTATIONS = List.of("noise", "mua", "good", "unsorted");
 
   @Override
@@ -118,7 +118,7 @@ final class AlfFormat implements RecordingFormat {
   }
 
   /** The files of the trials, in the folder of the probe or the next one above it that has some. */
-  private static AlfFiles trialFiles(Path folder) throws IOException {
+  private static AlfFiles trialFiles(Path folder) {
     AlfFiles found = AlfFiles.of(folder, "trials");
     Path above = folder.getParent();
     for (int level = 1; level < MAX_DEPTH && above != null && found.files().isEmpty(); level++) {
@@ -133,7 +133,7 @@ final class AlfFormat implements RecordingFormat {
    *
    * @param spikeTimes the attribute with the times of the spikes
    */
-  private static Trials trials(Path folder, String spikeTimes, ReadingOptions options, ReadingLog log) throws IOException {
+  private static Trials trials(Path folder, String spikeTimes, ReadingOptions options, ReadingLog log) {
     AlfFiles files = trialFiles(folder);
     Trials trials = Trials.of(table(files.columns(log), log), options.trialUnit());
     boolean hasEvents = trials.table().columns().stream().anyMatch(column -> column.endsWith("_" + TIMES));
@@ -167,12 +167,12 @@ final class AlfFormat implements RecordingFormat {
   }
 
   /** Joins the attributes of clusters to the units that fire. Without a column for it, row i is cluster i. */
-  private static AttributeTable units(Path folder, AttributeTable fired, ReadingLog log) throws IOException {
+  private static AttributeTable units(Path folder, AttributeTable fired, ReadingLog log) {
     Map<String, AttributeTable> columns = AlfFiles.of(folder, "clusters").columns(log);
     List<AttributeTable> named = new ArrayList<>(columns.values().stream().filter(table -> table.has(CLUSTER)).toList());
     columns.values().removeAll(named);
     AttributeTable clusters = table(columns, log);
-    named.addFirst(clusters.with(CLUSTER, IntStream.range(0, clusters.rows()).asDoubleStream().toArray()));
+    named.addFirst(clusters.withNumbers(CLUSTER, row -> row));
     AttributeTable units = fired;
     for (AttributeTable table : named) {
       units = AttributeJoin.join(units, table);
@@ -184,28 +184,18 @@ final class AlfFormat implements RecordingFormat {
       double[] channel = units.numbers(fromOne ? "peakChannel" : "channels");
       int[] site = Arrays.stream(channel).mapToInt(number -> (int) number - (fromOne ? 1 : 0))
           .map(row -> row >= 0 && row < channels.rows() ? row : -1).toArray();
-      AttributeTable sites = channels.select(site);
-      String[] areas = new String[units.rows()];
-      Arrays.setAll(areas, unit -> sites.text(area.get(), unit));
-      units = units.with("area", areas);
+      units = units.withTexts("area", channels.select(site).texts(area.get())::get);
     }
     return units.has("quality") ? units : withQuality(units);
   }
 
   private static AttributeTable withQuality(AttributeTable units) {
     Optional<String> text = QUALITIES.stream().filter(units::has).findFirst();
-    if (text.isPresent()) {
-      return units.with("quality", IntStream.range(0, units.rows()).mapToObj(unit -> units.text(text.get(), unit)).toArray(String[]::new));
+    if (text.isPresent() || !units.has(ANNOTATION)) {
+      return text.map(column -> units.withCopy("quality", column)).orElse(units);
     }
-    String annotation = "_phy_annotation";
-    if (!units.has(annotation)) {
-      return units;
-    }
-    String[] quality = new String[units.rows()];
-    Arrays.setAll(quality, unit -> {
-      double number = units.number(annotation, unit);
-      return number >= 0 && number < ANNOTATIONS.size() ? ANNOTATIONS.get((int) number) : "";
-    });
-    return units.with("quality", quality);
+    double[] codes = units.numbers(ANNOTATION);
+    return units
+        .withTexts("quality", unit -> codes[unit] >= 0 && codes[unit] < ANNOTATIONS.size() ? ANNOTATIONS.get((int) codes[unit]) : "");
   }
 }

@@ -11,7 +11,6 @@ import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import io.entrain.session.storage.Hdf5Arrays;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -31,13 +30,8 @@ final class CaimanFormat implements RecordingFormat {
   }
 
   @Override
-  public boolean recognises(Path source) throws IOException {
-    if (!Files.isRegularFile(source) || !Hdf5File.isHdf5(source)) {
-      return false;
-    }
-    try (Hdf5File file = Hdf5File.open(source)) {
-      return file.exists(TRACES) && file.numeric(TRACES).isPresent();
-    }
+  public boolean recognises(Path source) {
+    return Hdf5Arrays.isFileWith(source, file -> file.exists(TRACES) && file.numeric(TRACES).isPresent());
   }
 
   @Override
@@ -54,14 +48,10 @@ final class CaimanFormat implements RecordingFormat {
       BinnedTable table = new BinnedTable(TRACES, traces.shape(), traces.doubles());
       ReadingOptions known =
           options.forTraces(numbers(file, FRAME_RATE).map(rate -> rate[0]), traces.shape()[traces.shape().length - 1], log);
-      double[] numbers = new double[table.units(known)];
-      Arrays.setAll(numbers, cell -> cell);
-      AttributeTable units = AttributeTable.ofRows(numbers.length).with("id", numbers);
+      AttributeTable units = AttributeTable.ofRows(table.units(known)).withNumbers("id", cell -> cell);
       Optional<double[]> accepted = numbers(file, ACCEPTED);
       if (accepted.isPresent()) {
-        double[] cell = new double[numbers.length];
-        Arrays.stream(accepted.get()).filter(index -> index >= 0 && index < cell.length).forEach(index -> cell[(int) index] = 1);
-        units = units.with("accepted", cell);
+        units = units.withNumbers("accepted", cell -> Arrays.stream(accepted.get()).anyMatch(index -> index == cell) ? 1 : 0);
         log.note("some components may be no cells; --keep-units \"accepted == 1\" leaves those out that CaImAn rejected");
       }
       return table.recording(units, Trials.none(), known, log);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.entrain.attributes.AttributeDatasets;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.BinnedRecording;
@@ -14,11 +15,10 @@ import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.spikes.SpikesOfUnits;
+import io.entrain.session.storage.Hdf5Arrays;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -41,13 +41,8 @@ final class ConvertedFormat implements RecordingFormat {
   }
 
   @Override
-  public boolean recognises(Path source) throws IOException {
-    if (!Files.isRegularFile(source) || !Hdf5File.isHdf5(source)) {
-      return false;
-    }
-    try (Hdf5File file = Hdf5File.open(source)) {
-      return file.exists(TABLE + "/" + TASK) && file.exists("provenance");
-    }
+  public boolean recognises(Path source) {
+    return Hdf5Arrays.isFileWith(source, file -> file.exists(TABLE + "/" + TASK) && file.exists("provenance"));
   }
 
   @Override
@@ -55,9 +50,8 @@ final class ConvertedFormat implements RecordingFormat {
     try (Hdf5File file = Hdf5File.open(log.read(source))) {
       requireUsable(file, options);
       AttributeTable all = table(file);
-      int[] used = IntStream.range(0, all.rows()).filter(row -> all.number(TASK, row) > 0).toArray();
-      int[] trialOfStored = IntStream.range(0, used.length).boxed()
-          .sorted(Comparator.comparingDouble(trial -> all.number(TASK, used[trial]))).mapToInt(trial -> trial).toArray();
+      int[] used = Indices.where(all.rows(), row -> all.number(TASK, row) > 0);
+      int[] trialOfStored = Indices.sortedBy(Indices.all(used.length), trial -> all.number(TASK, used[trial]));
       Trials trials = withStimulations(file, trials(file)).select(used);
       double startS = file.number("/", "start_s");
       double[] zerosS = trials.event(settings(file).path("align").asText(Trials.START));
@@ -73,7 +67,7 @@ final class ConvertedFormat implements RecordingFormat {
   static Trials trials(Hdf5File file) throws IOException {
     AttributeTable table = table(file);
     return new Trials(
-        table.has(Trials.RECORDED_TASK) ? table.with(TASK, table.texts(Trials.RECORDED_TASK).toArray(String[]::new)) : table,
+        table.has(Trials.RECORDED_TASK) ? table.withCopy(TASK, Trials.RECORDED_TASK) : table,
         settings(file).path("time_unit_s").asDouble(1));
   }
 
@@ -86,7 +80,7 @@ final class ConvertedFormat implements RecordingFormat {
     List<String> names = file.texts("stimulation/name");
     String[] ofTrials = Arrays.stream(table(file).numbers(TASK)).mapToInt(task -> tasks.indexOf((int) task))
         .mapToObj(index -> index < 0 ? "" : names.get(index)).toArray(String[]::new);
-    return new Trials(trials.table().with(Trials.RECORDED_STIMULATION, ofTrials), trials.secondsPerUnit());
+    return trials.withTable(trials.table().with(Trials.RECORDED_STIMULATION, ofTrials));
   }
 
   private static AttributeTable table(Hdf5File file) {

@@ -41,7 +41,7 @@ final class NwbElectrodes {
     this.listed = new int[count][0];
     if (units.has(LISTED)) {
       log.use(units.group() + LISTED, Role.UNIT_COLUMN);
-      int[] all = Arrays.stream(units.arrays().numbers(units.group() + LISTED)).mapToInt(row -> (int) row).toArray();
+      int[] all = Arrays.stream(units.numbers(LISTED)).mapToInt(row -> (int) row).toArray();
       int[] offsets = units.hasOffsets(LISTED) ? units.offsets(LISTED, all.length) : IntStream.rangeClosed(0, all.length).toArray();
       for (int unit = 0; unit < Math.min(count, offsets.length - 1); unit++) {
         listed[unit] = Arrays.copyOfRange(all, offsets[unit], offsets[unit + 1]);
@@ -54,9 +54,9 @@ final class NwbElectrodes {
     Hdf5Arrays arrays = units.arrays();
     List<Double> ids = arrays.has(TABLE + "id") ? Arrays.stream(arrays.numbers(TABLE + "id")).boxed().toList() : List.of();
     Stream<int[]> byId = PEAK_IDS.stream().filter(column -> !ids.isEmpty() && units.hasNumbers(column))
-        .map(column -> Arrays.stream(arrays.numbers(units.group() + column)).mapToInt(ids::indexOf).toArray());
+        .map(column -> Arrays.stream(units.numbers(column)).mapToInt(ids::indexOf).toArray());
     Stream<int[]> byRow = PEAK_ROWS.stream().filter(column -> units.hasNumbers(column) && units.hasRowsOfTable(column))
-        .map(column -> Arrays.stream(arrays.numbers(units.group() + column)).mapToInt(row -> row >= 0 ? (int) row : -1).toArray());
+        .map(column -> Arrays.stream(units.numbers(column)).mapToInt(row -> row >= 0 ? (int) row : -1).toArray());
     return Stream.concat(byId, byRow).filter(rows -> rows.length == count).toList();
   }
 

@@ -13,7 +13,6 @@ import io.entrain.session.reading.Role;
 import io.entrain.session.spikes.SpikesOfUnits;
 import io.entrain.session.storage.Hdf5Arrays;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,13 +37,9 @@ final class NwbFormat implements RecordingFormat {
   }
 
   @Override
-  public boolean recognises(Path source) throws IOException {
-    if (!Files.isRegularFile(source) || !Hdf5File.isHdf5(source)) {
-      return false;
-    }
-    try (Hdf5File file = Hdf5File.open(source)) {
-      return file.exists("/units/" + TIMES) && file.exists("/units/" + TIMES + INDEX) || source.toString().endsWith(".nwb");
-    }
+  public boolean recognises(Path source) {
+    return Hdf5Arrays.isFileWith(
+        source, file -> file.exists("/units/" + TIMES) && file.exists("/units/" + TIMES + INDEX) || source.toString().endsWith(".nwb"));
   }
 
   @Override
@@ -59,7 +54,7 @@ final class NwbFormat implements RecordingFormat {
       options.expectSeconds(log);
       NwbTable table = new NwbTable(arrays, group(arrays, options, log));
       options.dataset().ifPresent(_ -> log.markDatasetFound());
-      double[] times = arrays.numbers(table.group() + TIMES);
+      double[] times = table.numbers(TIMES);
       log.use(table.group() + TIMES, Role.SPIKE_TIMES);
       log.use(table.group() + TIMES + INDEX, Role.SPIKE_UNITS);
       options.toSeconds(times, log);

@@ -29,12 +29,13 @@ final class NwbIntervals {
    * @throws DataFileException if the file has no such table, or several and none is called {@code trials}
    */
   static Trials read(Hdf5Arrays arrays, ReadingOptions options, ReadingLog log) {
+    List<String> tables = tables(arrays);
     return find(arrays, options, log).orElseThrow(
-        () -> new DataFileException(
-            arrays.path(), tables(arrays).isEmpty() ? "has no trials" : "has several tables of intervals",
-            tables(arrays).isEmpty()
-                ? "must have a table of intervals"
-                : "choose one, as in --trials " + arrays.path() + ":" + tables(arrays).getFirst() + ": " + tables(arrays)));
+        () -> tables.isEmpty()
+            ? new DataFileException(arrays.path(), "has no trials", "must have a table of intervals")
+            : new DataFileException(
+                arrays.path(), "has several tables of intervals",
+                "choose one, as in --trials " + arrays.path() + ":" + tables.getFirst() + ": " + tables));
   }
 
   /** The table that the options name, otherwise the trials, otherwise the only table; empty if there is none or several. */

@@ -37,7 +37,7 @@ final class NwbObservation {
   }
 
   private static ObservedTimes intervals(NwbTable table, int units, ReadingOptions options, ReadingLog log) {
-    double[][] all = IntervalArrays.intervals(table.arrays().numbers(table.group() + OBSERVED), options.secondsPerUnit());
+    double[][] all = IntervalArrays.intervals(table.numbers(OBSERVED), options.secondsPerUnit());
     log.use(table.group() + OBSERVED, Role.OBSERVED_TIMES);
     int[] offsets = table.offsets(OBSERVED, all.length);
     return ObservedTimes
@@ -49,7 +49,7 @@ final class NwbObservation {
   /** A bad trial counts from the end of the trial before it to the beginning of the next one. */
   private static ObservedTimes goodTrials(NwbTable table, int units, Trials trials, ReadingLog log) {
     String name = table.group() + GOOD_TRIALS;
-    double[] good = table.arrays().numbers(name);
+    double[] good = table.numbers(GOOD_TRIALS);
     double[] starts = trials.event(Trials.START);
     double[] stops = trials.event(Trials.STOP);
     int count = starts.length;
@@ -78,8 +78,8 @@ final class NwbObservation {
     if (!invalid.has(Trials.START) || !invalid.has(Trials.STOP) || !recording.hasOneClock()) {
       return recording;
     }
-    double[] starts = arrays.numbers(INVALID + Trials.START);
-    double[] stops = arrays.numbers(INVALID + Trials.STOP);
+    double[] starts = invalid.numbers(Trials.START);
+    double[] stops = invalid.numbers(Trials.STOP);
     List<String> ofUnits = probes.get();
     Set<String> known = ofUnits.stream().filter(probe -> !probe.isEmpty()).collect(Collectors.toSet());
     List<List<String>> named = tags(invalid, starts.length).stream().map(tags -> tags.stream().filter(known::contains).toList()).toList();
@@ -98,7 +98,7 @@ final class NwbObservation {
     if (!table.has("tags") || !table.hasOffsets("tags")) {
       return Collections.nCopies(rows, List.of());
     }
-    List<String> tags = List.of(table.arrays().texts(table.group() + "tags"));
+    List<String> tags = table.texts("tags");
     int[] offsets = table.offsets("tags", tags.size());
     return IntStream.range(0, rows).mapToObj(row -> tags.subList(offsets[row], offsets[row + 1])).toList();
   }

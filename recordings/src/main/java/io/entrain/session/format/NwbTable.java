@@ -4,12 +4,10 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.Role;
+import io.entrain.session.storage.AxisOrder;
 import io.entrain.session.storage.Hdf5Arrays;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,6 +37,14 @@ record NwbTable(Hdf5Arrays arrays, String group) {
     return has(column) && arrays.isPlain(group + column);
   }
 
+  double[] numbers(String column) {
+    return arrays.numbers(group + column);
+  }
+
+  List<String> texts(String column) {
+    return List.of(arrays.texts(group + column));
+  }
+
   /** Whether the numbers of a column are rows of another table. Files without types have only the names. */
   boolean hasRowsOfTable(String column) {
     return arrays.attribute(group + column, "neurodata_type").map("DynamicTableRegion"::equals).orElse(true);
@@ -46,7 +52,7 @@ record NwbTable(Hdf5Arrays arrays, String group) {
 
   /** Where the values of each row begin in a column with several values in a row; one more than rows. */
   int[] offsets(String column, int values) {
-    double[] ends = arrays.numbers(group + column + INDEX);
+    double[] ends = numbers(column + INDEX);
     int[] offsets = new int[ends.length + 1];
     for (int row = 0; row < ends.length; row++) {
       if (!(ends[row] >= offsets[row] && ends[row] <= values)) {
@@ -72,7 +78,7 @@ record NwbTable(Hdf5Arrays arrays, String group) {
 
   /** The columns that have one value in each row. Others are noted. */
   AttributeTable columns(int rows, Role role, ReadingLog log) {
-    Map<String, String[]> columns = new LinkedHashMap<>();
+    AttributeTable table = AttributeTable.ofRows(rows);
     List<String> several = new ArrayList<>();
     for (String name : arrays.names()) {
       String column = name.startsWith(group) ? name.substring(group.length()) : "/";
@@ -80,12 +86,12 @@ record NwbTable(Hdf5Arrays arrays, String group) {
         continue;
       }
       try {
-        long values = Arrays.stream(arrays.shape(name)).reduce(1, Math::multiplyExact);
+        long values = AxisOrder.size(arrays.shape(name));
         if (arrays.has(name + INDEX) && isIndex(name + INDEX) || arrays.isList(name) || values != rows && arrays.shape(name).length != 1) {
           several.add(column);
           log.ignore(List.of(name), "it has several values in a row");
         } else if (values == rows) {
-          columns.put(column, arrays.texts(name));
+          table = table.with(column, arrays.texts(name));
           log.use(name, role);
         } else {
           log.leaveOut(name, "it has " + values + " values for " + rows + " rows");
@@ -96,10 +102,6 @@ record NwbTable(Hdf5Arrays arrays, String group) {
     }
     if (!several.isEmpty()) {
       log.note("columns of " + group.replaceFirst("/$", "") + " with several values in a row are not used: " + String.join(", ", several));
-    }
-    AttributeTable table = AttributeTable.ofRows(rows);
-    for (Map.Entry<String, String[]> column : columns.entrySet()) {
-      table = table.with(column.getKey(), column.getValue());
     }
     return table;
   }

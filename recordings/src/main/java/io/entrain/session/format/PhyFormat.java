@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.AreaColumn;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A folder that Kilosort wrote and Phy may have changed: {@code spike_times.npy} in samples, {@code spike_clusters.npy} or {@code
@@ -59,7 +59,7 @@ final class PhyFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     ReadingOptions known = withSamplingRate(source, options, log);
     UnitLabels clusters = UnitLabels.of(clusters(source, log));
-    String name = options.dataset().isPresent() ? options.dataset().get() : timesFile(source, log);
+    String name = options.dataset().orElseGet(() -> timesFile(source, log));
     double[] times = NumpyArray.read(log.read(source.resolve(name))).numbers();
     if (times.length != clusters.unitOfSpike().length) {
       throw new DataFileException(
@@ -83,8 +83,8 @@ final class PhyFormat implements RecordingFormat {
   }
 
   /** The file with the times that TPrime, or a similar program, has aligned to the clock of the events; otherwise that of the sorter. */
-  private static String timesFile(Path source, ReadingLog log) throws IOException {
-    List<String> aligned = SessionFolder.fileNames(source).stream().filter(name -> name.matches(ALIGNED)).toList();
+  private static String timesFile(Path source, ReadingLog log) {
+    List<String> aligned = Directories.names(source).stream().filter(name -> name.matches(ALIGNED)).toList();
     if (aligned.size() > 1) {
       throw new DataFileException(source, "has several files with aligned spike times", "choose one with --dataset: " + aligned);
     }
@@ -143,31 +143,21 @@ final class PhyFormat implements RecordingFormat {
   }
 
   /** Joins all tables of clusters. {@code quality} is the decision of the user in Phy, or that of Kilosort if there is none. */
-  private static AttributeTable attributes(Path source, AttributeTable clusters, ReadingLog log) throws IOException {
+  private static AttributeTable attributes(Path source, AttributeTable clusters, ReadingLog log) {
     AttributeTable units = clusters;
-    List<Path> tables;
-    try (Stream<Path> files = Files.list(source)) {
-      tables = files.filter(file -> file.getFileName().toString().matches("cluster_\\w+\\.(tsv|csv)"))
-          .sorted(Comparator.comparing((Path file) -> !file.getFileName().toString().startsWith(SUMMARY)).thenComparing(file -> file))
-          .toList();
-    }
-    for (Path file : tables) {
+    List<String> tables = Directories.names(source).stream().filter(name -> name.matches("cluster_\\w+\\.(tsv|csv)"))
+        .sorted(Comparator.comparing(name -> !name.startsWith(SUMMARY))).toList();
+    for (String name : tables) {
       try {
-        units = AttributeJoin.join(units, AttributeCsv.read(log.read(file), log::note));
-        log.use(file.getFileName().toString(), Role.UNIT_COLUMN);
+        units = AttributeJoin.join(units, AttributeCsv.read(log.read(source.resolve(name)), log::note));
+        log.use(name, Role.UNIT_COLUMN);
       } catch (DataFileException | ConfigException e) {
-        log.leaveOut(file.getFileName().toString(), String.valueOf(e.getMessage()));
+        log.leaveOut(name, String.valueOf(e.getMessage()));
       }
     }
-    units = AreaColumn.added(units);
-    if (!units.has("group") && !units.has("KSLabel")) {
-      return units;
-    }
-    String[] quality = new String[units.rows()];
-    for (int unit = 0; unit < quality.length; unit++) {
-      String chosen = units.has("group") ? units.text("group", unit) : "";
-      quality[unit] = chosen.isEmpty() && units.has("KSLabel") ? units.text("KSLabel", unit) : chosen;
-    }
-    return units.with("quality", quality);
+    AttributeTable all = AreaColumn.added(units);
+    return all.has("group") || all.has("KSLabel")
+        ? all.withTexts("quality", unit -> all.textOr("group", unit, all.textOr("KSLabel", unit, "")))
+        : all;
   }
 }

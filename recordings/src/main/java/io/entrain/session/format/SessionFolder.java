@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.session.Recording;
 import io.entrain.session.reading.ReadingLog;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A folder that contains recordings, such as that of a sorter by SpikeInterface, or one with a file for each session. If there are several,
@@ -39,10 +39,13 @@ final class SessionFolder implements RecordingFormat {
         + ": each is a session, or with --simultaneous a part of one, such as a unit or a probe";
   }
 
+  /** The files and folders in a folder, sorted by name; none if it does not exist. */
+  static List<Path> content(Path folder) {
+    return Directories.names(folder).stream().map(folder::resolve).toList();
+  }
+
   static List<String> fileNames(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(Files::isRegularFile).map(file -> file.getFileName().toString()).sorted().toList();
-    }
+    return Directories.names(folder).stream().filter(name -> Files.isRegularFile(folder.resolve(name))).toList();
   }
 
   @Override
@@ -57,19 +60,11 @@ final class SessionFolder implements RecordingFormat {
 
   private List<Path> recordings(Path folder, int depth) throws IOException {
     List<Path> found = new ArrayList<>();
-    List<Path> content;
-    try (Stream<Path> files = Files.list(folder)) {
-      content = files.filter(file -> !file.getFileName().toString().startsWith(".")).sorted().limit(MAX_FILES).toList();
-    }
-    for (Path path : content) {
-      if (Files.isDirectory(path)) {
-        if (format(path).isPresent()) {
-          found.add(path);
-        } else if (depth < MAX_DEPTH) {
-          found.addAll(recordings(path, depth + 1));
-        }
-      } else if (path.toString().matches(FILES) && format(path).isPresent()) {
+    for (Path path : content(folder).stream().filter(file -> !file.getFileName().toString().startsWith(".")).limit(MAX_FILES).toList()) {
+      if ((Files.isDirectory(path) || path.toString().matches(FILES)) && format(path).isPresent()) {
         found.add(path);
+      } else if (Files.isDirectory(path) && depth < MAX_DEPTH) {
+        found.addAll(recordings(path, depth + 1));
       }
     }
     return found;

@@ -130,9 +130,7 @@ final class Suite2pFormat implements RecordingFormat {
   }
 
   private static AttributeTable cells(Path file, Optional<double[]> decisions, int count, ReadingLog log) {
-    double[] numbers = new double[count];
-    Arrays.setAll(numbers, cell -> cell);
-    AttributeTable units = AttributeTable.ofRows(count).with("id", numbers);
+    AttributeTable units = AttributeTable.ofRows(count).withNumbers("id", cell -> cell);
     if (decisions.isEmpty()) {
       return units;
     }
@@ -140,11 +138,7 @@ final class Suite2pFormat implements RecordingFormat {
     if (values.length != 2 * count) {
       throw new DataFileException(file, "has " + values.length + " values", "must have 2 for each of " + count + " cells");
     }
-    double[] cell = new double[count];
-    double[] probability = new double[count];
-    Arrays.setAll(cell, unit -> values[2 * unit]);
-    Arrays.setAll(probability, unit -> values[2 * unit + 1]);
     log.note("some regions may be no cells; --keep-units \"iscell == 1\" leaves those out that suite2p rejected");
-    return units.with("iscell", cell).with("cell_probability", probability);
+    return units.withNumbers("iscell", cell -> values[2 * cell]).withNumbers("cell_probability", cell -> values[2 * cell + 1]);
   }
 }
