@@ -8,7 +8,7 @@ import io.entrain.conversion.Readings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
-import io.entrain.files.IoFailures;
+import io.entrain.files.Directories;
 import io.entrain.hdf5.FileContent;
 import io.entrain.job.JobContext;
 import io.entrain.job.Reporter;
@@ -22,7 +22,6 @@ import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.reading.ReadingOptions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -33,7 +32,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Finds out what a file or folder is, and what it contains. */
 public final class InspectJob {
@@ -70,12 +68,7 @@ public final class InspectJob {
   private InspectJob() {}
 
   public static Result run(Request request, JobContext context) {
-    return context.run(reporter -> run(request, reporter));
-  }
-
-  private static Result run(Request request, Reporter reporter) {
-    Content content = content(request.path(), request.reading(), reporter);
-    return new Result(content, reporter.warnings());
+    return context.run(reporter -> new Result(content(request.path(), request.reading(), reporter), reporter.warnings()));
   }
 
   private static Content content(Path path, ReadingHints hints, Reporter reporter) {
@@ -139,14 +132,11 @@ public final class InspectJob {
 
   private static DataDirectory directory(Path path) {
     SortedMap<String, Long> sizes = new TreeMap<>();
-    try (Stream<Path> files = Files.list(path)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        sizes.put(file.getFileName().toString(), Files.size(file));
+    for (String name : Directories.names(path)) {
+      if (!name.startsWith(".") && Files.isRegularFile(path.resolve(name))) {
+        sizes.put(name, path.resolve(name).toFile().length());
       }
-    } catch (IOException e) {
-      throw IoFailures.reading(path, e);
     }
-    sizes.keySet().removeIf(name -> name.startsWith("."));
     return new DataDirectory(sizes);
   }
 

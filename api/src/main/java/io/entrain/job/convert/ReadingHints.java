@@ -1,7 +1,9 @@
 package io.entrain.job.convert;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
+import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
@@ -9,14 +11,12 @@ import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.reading.Silence;
-import io.entrain.session.reading.SourceOption;
 import io.entrain.session.reading.TrialOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,32 +60,28 @@ public record ReadingHints(
     List<String> sessionId) {
   private static final Pattern SAMPLING_RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?) ?(k?)Hz");
 
-  /** Reads the options of a source in a table of sessions. */
-  static ReadingHints parse(Map<SourceOption, String> cells) {
-    Double first = number(cells, SourceOption.FIRST_NUMBER);
-    return new ReadingHints(
-        cells.get(SourceOption.TIME_UNIT), number(cells, SourceOption.SAMPLING_RATE), seconds(cells, SourceOption.SOURCE_BIN),
-        cells.get(SourceOption.VALUES), number(cells, SourceOption.MEAN_RATE), cells.get(SourceOption.DATASET),
-        cells.get(SourceOption.AXES),
-        first == null ? null : first.intValue(), cells.get(SourceOption.EVENT_TIME_UNIT), seconds(cells, SourceOption.CLOCK_OFFSET), false,
-        false, false, columns(cells, SourceOption.UNIT_ID), columns(cells, SourceOption.TRIAL_ID), List.of());
-  }
+  static final ReadingHints NONE =
+      new ReadingHints(null, null, null, null, null, null, null, null, null, null, false, false, false, List.of(), List.of(), List.of());
 
-  /** These hints with the options that answer a {@link Question}, by their flags. */
-  ReadingHints with(Map<String, String> flags) {
-    Map<String, String> answers =
-        flags.keySet().stream().collect(Collectors.toMap(flag -> flag.substring(2).replace('-', '_'), flags::get));
-    ReadingHints given = parse(
-        Stream.of(SourceOption.values()).filter(option -> answers.containsKey(option.column()))
-            .collect(Collectors.toMap(option -> option, option -> answers.get(option.column()))));
-    return new ReadingHints(
-        answers.getOrDefault("time_unit", timeUnit), samplingRate, sourceBin, answers.getOrDefault("values", values), meanRate,
-        answers.getOrDefault("dataset", dataset), answers.getOrDefault("axes", axes),
-        given.firstNumber == null ? firstNumber : given.firstNumber, answers.getOrDefault("event_time_unit", eventTimeUnit),
-        given.clockOffset == null ? clockOffset : given.clockOffset, keepSilence || answers.containsKey("keep_silence"),
-        dropSilence || answers.containsKey("drop_silence"), dropGaps || answers.containsKey("drop_gaps"),
-        given.unitId.isEmpty() ? unitId : given.unitId, given.trialId.isEmpty() ? trialId : given.trialId,
-        answers.containsKey("session_id") ? List.of(answers.get("session_id").split(",")) : sessionId);
+  /**
+   * These hints with further ones, as they are typed in a table of sessions or in an answer to a {@link Question}.
+   *
+   * @param options their values by their names, such as {@code time_unit} or {@code --time-unit}
+   */
+  ReadingHints with(Map<String, String> options) {
+    ObjectNode json = Json.of(this);
+    options.forEach((option, text) -> {
+      String name = option.replace("--", "").replace('-', '_');
+      switch (name) {
+        case "sampling_rate", "mean_rate", "first_number" -> json.put(name, number(name, text));
+        case "source_bin", "clock_offset" -> json.put(name, ConvertJob.seconds(name + ": ", text));
+        case "keep_silence", "drop_silence", "drop_gaps" -> json.put(name, true);
+        case "unit_id", "trial_id", "session_id" ->
+            Stream.of(text.split(",")).map(String::strip).filter(column -> !column.isEmpty()).forEach(json.putArray(name)::add);
+        default -> json.put(name, text);
+      }
+    });
+    return Json.read(json, ReadingHints.class);
   }
 
   Silence silence() {
@@ -95,25 +91,12 @@ public record ReadingHints(
     return keepSilence ? Silence.KEEP : dropSilence ? Silence.DROP : dropGaps ? Silence.DROP_GAPS : Silence.UNSTATED;
   }
 
-  private static @Nullable Double number(Map<SourceOption, String> cells, SourceOption option) {
-    String text = cells.get(option);
-    if (text == null) {
-      return null;
-    }
+  private static double number(String name, String text) {
     double number = Condition.number(text.replaceFirst(" ?kHz$", "e3").replaceFirst(" ?Hz$", ""));
     if (Double.isNaN(number)) {
-      throw new ConfigException(option.column() + ": " + SafeText.quoted(text) + " must be a number");
+      throw new ConfigException(name + ": " + SafeText.quoted(text) + " must be a number");
     }
     return number;
-  }
-
-  private static @Nullable Double seconds(Map<SourceOption, String> cells, SourceOption option) {
-    String text = cells.get(option);
-    return text == null ? null : ConvertJob.seconds(option.column() + ": ", text);
-  }
-
-  private static List<String> columns(Map<SourceOption, String> cells, SourceOption option) {
-    return Stream.of(cells.getOrDefault(option, "").split(",")).map(String::strip).filter(name -> !name.isEmpty()).toList();
   }
 
   /**

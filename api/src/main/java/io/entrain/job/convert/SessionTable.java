@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,17 +114,19 @@ final class SessionTable {
 
   private SessionSource.Part part(int row) {
     Path path = Path.of(beside(required(SOURCE, row)));
-    Map<SourceOption, String> own = new EnumMap<>(SourceOption.class);
+    Set<SourceOption> own = EnumSet.noneOf(SourceOption.class);
+    Map<String, String> values = new LinkedHashMap<>();
     optionColumns.forEach((option, column) -> {
       String text = table.text(column, row);
       boolean isTime = option == SourceOption.CLOCK_OFFSET || option == SourceOption.SOURCE_BIN;
       String unit = Spelling.of(column).unit().isPresent() ? Spelling.of(column).words().getLast() : Condition.number(text) == 0 ? "s" : "";
       if (!text.isEmpty()) {
-        own.put(option, isTime && !Double.isNaN(Condition.number(text)) ? text + unit : text);
+        own.add(option);
+        values.put(option.column(), isTime && !Double.isNaN(Condition.number(text)) ? text + unit : text);
       }
     });
     try {
-      SourceFile source = new SourceFile(path, attributes().select(new int[] {row}), own.keySet(), ReadingHints.parse(own).resolve());
+      SourceFile source = new SourceFile(path, attributes().select(new int[] {row}), own, ReadingHints.NONE.with(values).resolve());
       String trials = table.textOr(TRIALS, row, "");
       return new SessionSource.Part(source, trials.isEmpty() ? "" : beside(trials));
     } catch (ConfigException e) {

@@ -2,6 +2,7 @@ package io.entrain.job.convert;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.EqualValues;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.session.KeyColumns;
@@ -50,7 +51,7 @@ final class SharedTrials {
 
   /** Returns the trials of a session. {@code session}: its row. */
   Trials of(int session, ReadingLog log) {
-    int[] rows = IntStream.range(0, trials.count()).filter(row -> ofTrials.get(row).equals(ofSessions.get(session))).toArray();
+    int[] rows = Indices.where(trials.count(), row -> ofTrials.get(row).equals(ofSessions.get(session)));
     String key = String.join(",", columns);
     if (rows.length == 0) {
       throw new ConfigException(

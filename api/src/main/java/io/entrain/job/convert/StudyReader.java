@@ -99,14 +99,15 @@ final class StudyReader {
       return RecordingSource.read(format, first, trials(file, session, naming.file()), options, unitGiven, progress)
           .withSessions(settings, common.ids());
     } catch (ConfigException e) {
-      throw Stream.of(SourceOption.values()).filter(option -> !request.sources().isSingle() && e.getMessage().contains(option.flag()))
-          .findFirst()
-          .map(
-              option -> new ConfigException(
-                  e.getMessage() + ". To set an option for one source alone, add a column such as " + option.column()
-                      + " to a table for `sessions`",
-                  e))
-          .orElse(e);
+      for (SourceOption option : SourceOption.values()) {
+        if (!request.sources().isSingle() && e.getMessage().contains(option.flag())) {
+          throw new ConfigException(
+              e.getMessage() + ". To set an option for one source alone, add a column such as " + option.column()
+                  + " to a table for `sessions`",
+              e);
+        }
+      }
+      throw e;
     }
   }
 
