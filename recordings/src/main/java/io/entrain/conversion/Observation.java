@@ -1,5 +1,6 @@
 package io.entrain.conversion;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.SilentRuns.Run;
@@ -8,18 +9,16 @@ import io.entrain.linalg.BitSets;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.session.Recording;
+import io.entrain.session.Spelling;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.reading.Silence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -40,22 +39,20 @@ final class Observation {
   /** Far shorter than a bin, and longer than a rounding error, s. */
   private static final double MARGIN_S = 1e-6;
 
+  private static final int MAX_CONDITIONS = 10;
+
+  /** These words name what was recorded, not what was done to the animal. */
+  private static final Set<String> SESSION_WORDS =
+      Set.of("session", "recording", "day", "date", "file", "probe", "insertion", "penetration", "animal", "mouse", "subject");
+
   private final Recording recording;
   private final TrialTimes times;
   private final Timing timing;
   private final int[] task;
   private final Silence silence;
-  private final ConditionColumns conditions;
 
   /** From when and until when a unit was observed in a trial, s, {@code [unit][trial]}; null where it has no gap. */
   private final @Nullable Window[][] bounds;
-
-  /**
-   * The silence that stays although it could be a gap: its trials, the units unless it is that of all, and the conditions that go with it.
-   */
-  private final BitSet doubtfulTrials = new BitSet();
-  private final Set<Integer> doubtfulUnits = new TreeSet<>();
-  private final Set<String> doubtfulConditions = new TreeSet<>();
 
   private final BitSet emptyTrials = new BitSet();
   private final List<String> notes = new ArrayList<>();
@@ -67,7 +64,6 @@ final class Observation {
     task = plan.task();
     timing = times.timing();
     recording = times.recording();
-    conditions = new ConditionColumns(recording.trials().table(), plan.used());
     bounds = new Window[recording.units().rows()][task.length];
     if (silence != Silence.KEEP) {
       findGaps(times.inOrder(), Indices.all(bounds.length));
@@ -87,32 +83,18 @@ final class Observation {
     int[] active = Indices.where(trials, trial -> !emptyTrials.get(trial));
     List<BitSet> gaps = Arrays.stream(units).mapToObj(unit -> excludeSilence(new int[] {unit}, active, counts[unit])).toList();
     List<BitSet> sessions = shared(gaps);
-    List<Integer> lost = new ArrayList<>();
+    List<String> lost = new ArrayList<>();
     for (int unit : units) {
       if (!gaps.get(unit).isEmpty() || excludeShared(unit, counts[unit], sessions)) {
-        lost.add(unit);
+        lost.add(recording.units().id(unit));
       }
-    }
-    if (!doubtfulTrials.isEmpty()) {
-      notes.add(
-          ("silence: %s in some or all of %d trials. This silence is kept as data, because it %s. If nothing was recorded there: "
-              + "--drop-silence. If it is real, --keep-silence turns this note off").formatted(
-                  doubtfulUnits.isEmpty() ? "no unit fires" : "the units " + names(doubtfulUnits) + " do not fire",
-                  doubtfulTrials.cardinality(),
-                  doubtfulConditions.isEmpty()
-                      ? "is short or recurs"
-                      : "goes with " + SafeText.printableWords(String.join(", ", doubtfulConditions))));
     }
     if (!lost.isEmpty()) {
       String finding = "lost-units: %d units have no spike in many consecutive trials, as after drift or in pooled sessions: %s"
-          .formatted(lost.size(), names(lost));
+          .formatted(lost.size(), SafeText.list(lost, Conversion.MAX_NAMED, SafeText::printable));
       silence.requireStated(finding);
       notes.add(finding + ". They count as not observed there");
     }
-  }
-
-  private String names(Collection<Integer> units) {
-    return SafeText.list(List.copyOf(units), Conversion.MAX_NAMED, unit -> SafeText.printable(recording.units().id(unit)));
   }
 
   /** NaN if none of the counts was observed. */
@@ -165,7 +147,7 @@ final class Observation {
     BitSet silent = new BitSet();
     for (Run run : SilentRuns.find(counts, Vectors.select(task, trials), units.length > 1, firedBefore)) {
       BitSet own = BitSets.of(Arrays.stream(trials, run.from(), run.to()));
-      if (isGap(own, run.certain(), units)) {
+      if (silence == Silence.DROP || run.certain() && !goesWithCondition(own)) {
         silent.or(own);
         own.stream().forEach(trial -> restrict(trial, Double.MAX_VALUE, -Double.MAX_VALUE, units));
         double lastS = neighboursS(units, fromS[run.from()], -1).max().orElse(Double.NaN);
@@ -181,17 +163,18 @@ final class Observation {
     return silent;
   }
 
-  /** Whether the silence in some trials looks like a gap, or is one by the user's word. Otherwise it is noted. */
-  private boolean isGap(BitSet trials, boolean certain, int[] units) {
-    Optional<String> condition = conditions.goingWith(trials);
-    if (silence == Silence.DROP || certain && condition.isEmpty()) {
-      return true;
+  /** Whether a column that may be a condition of the experiment has one value in all silent trials, and in at most as many others. */
+  private boolean goesWithCondition(BitSet silent) {
+    AttributeTable table = recording.trials().table();
+    for (String column : table.columns()) {
+      List<String> values = Arrays.stream(times.choice().kept()).mapToObj(trial -> table.text(column, trial)).toList();
+      List<String> own = silent.stream().mapToObj(trial -> table.text(column, trial)).distinct().toList();
+      int different = Set.copyOf(values).size();
+      if (different > 1 && different <= MAX_CONDITIONS && Collections.disjoint(Spelling.of(column).words(), SESSION_WORDS)
+          && own.size() == 1 && Collections.frequency(values, own.getFirst()) <= 2 * silent.cardinality()) {
+        return true;
+      }
     }
-    condition.filter(_ -> trials.cardinality() > 1).ifPresent(doubtfulConditions::add);
-    if (units.length == 1 && (!doubtfulUnits.isEmpty() || doubtfulTrials.isEmpty())) {
-      doubtfulUnits.add(units[0]);
-    }
-    doubtfulTrials.or(trials);
     return false;
   }
 

@@ -10,7 +10,6 @@ import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.metrics.SmoothingKernel;
-import io.entrain.session.Note;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Silence;
@@ -97,7 +96,7 @@ class RealSilenceTest {
   }
 
   @Test
-  void shouldKeepSilenceThatGoesWithAConditionAndNameTheOtherReading() throws IOException {
+  void shouldKeepSilenceThatGoesWithAConditionUnlessItIsDropped() throws IOException {
     KnownRates truth = KnownRates.of(1, new int[][] {{24, 50}, {24, 50}, {0, 0}, {0, 0}, {0, 0}, {0, 0}});
     RecordingSource source = read(truth, KnownRates.trials().with("drug", KnownRates.ofTrials(trial -> trial < 20 ? 0 : 1)));
 
@@ -105,7 +104,7 @@ class RealSilenceTest {
     Conversion dropped = KnownFiles.convert(source, settings(1, 0.1, SmoothingKernel.NONE, Silence.DROP));
 
     KnownFiles.assertRates(kept, new KnownRates(truth.samples(), NO_GAPS).ratesHz(_ -> true));
-    assertThat(Note.texts(kept.notes())).singleElement().asString().startsWith("silence: ").contains("goes with drug", "--drop-silence");
+    assertThat(kept.notes()).isEmpty();
     assertThat(dropped.result().neurons().numbers("observed")).containsExactly(0.6, 0.6, 1, 1, 1, 1);
   }
 
