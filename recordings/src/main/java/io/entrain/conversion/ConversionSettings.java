@@ -5,6 +5,7 @@ import io.entrain.metrics.SmoothingKernel;
 import io.entrain.session.reading.Silence;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How to convert a recording to targets.
@@ -52,6 +53,11 @@ public record ConversionSettings(
   ConversionSettings with(Optional<Window> otherWindow, List<StimulatedTrials> others) {
     return new ConversionSettings(
         alignment, otherWindow, binWidthS, smoothing, units, trials, conditions, folds, others, silence);
+  }
+
+  /** Whether a filter expression has the name of a column. */
+  static boolean mentions(Optional<String> filter, String column) {
+    return Stream.of(filter.orElse("").split("[^\\p{L}\\p{Nd}_]+")).anyMatch(column::equalsIgnoreCase);
   }
 
   /** A time window, s from the event. */

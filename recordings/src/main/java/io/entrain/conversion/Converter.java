@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /** Converts one session: chooses its units, and computes their mean rates in all tasks and folds. */
 final class Converter {
@@ -153,7 +152,7 @@ final class Converter {
   /** Leaves out the clusters that were labelled as noise, unless the filter of the user decides by these labels. */
   private void dropNoise(AttributeTable units, Choice choice) {
     List<String> columns = Meaning.QUALITY.all(units.columns());
-    if (Stream.of(settings.units().orElse("").split("\\W+")).anyMatch(word -> columns.stream().anyMatch(word::equalsIgnoreCase))) {
+    if (columns.stream().anyMatch(column -> ConversionSettings.mentions(settings.units(), column))) {
       return;
     }
     for (int unit : choice.kept()) {

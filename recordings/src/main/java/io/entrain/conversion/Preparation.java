@@ -1,7 +1,7 @@
 package io.entrain.conversion;
 
+import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.files.SafeText;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Note;
 import io.entrain.session.ObservedTimes;
@@ -47,10 +47,12 @@ final class Preparation {
     Trials trials = recording.trials();
     Optional<Trials> cleared = trials.withoutPlaceholders(event);
     if (cleared.isPresent() && mayBeZero(trials)) {
-      notes.accept(
-          Note.doubt(
-              event + " is 0 in some trials, which is taken as a time. If it means that the event did not happen: --keep-trials "
-                  + SafeText.shellWord(event + " > 0")));
+      if (!ConversionSettings.mentions(settings.trials(), event)) {
+        throw new ConfigException(
+            ("%1$s is 0 in some trials, which may be a time or mean that the event did not happen; say which with "
+                + "--keep-trials '%1$s >= 0' or --keep-trials '%1$s > 0'")
+                .formatted(event));
+      }
     } else if (cleared.isPresent()) {
       note("placeholders: where " + event + " is 0 or less, it is taken not to have happened");
       trials = cleared.get();

@@ -1,6 +1,7 @@
 package io.entrain.session.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -127,6 +129,24 @@ class RealSilenceTest {
     Conversion conversion = KnownFiles.convert(files.read(spikes, files.trials(cues), ReadingOptions.DEFAULT));
 
     assertThat(conversion.trialsOfTask()).containsExactly(KnownRates.TRIALS);
+  }
+
+  @Test
+  void shouldAskWhetherAnEventAtZeroHasHappenedIfItIsMuchLaterOtherwise() throws IOException {
+    String rows = IntStream.range(0, KnownRates.TRIALS * 20).mapToObj(i -> (i % 20 * 0.0997 + i * 1e-6) + ",1," + (1 + i / 20) + "\n")
+        .collect(Collectors.joining());
+    Path spikes = Files.writeString(files.folder().resolve("spikes.csv"), "spike_time,unit,trial\n" + rows);
+    double[] cuesS = KnownRates.ofTrials(trial -> trial == 3 ? 0 : 0.5 + trial % 7 * 0.01);
+    RecordingSource source =
+        files.read(spikes, files.trials(AttributeTable.ofRows(KnownRates.TRIALS).with("cue", cuesS)), ReadingOptions.DEFAULT);
+    Function<Optional<String>, Conversion> keeping = filter -> KnownFiles.convert(
+        source,
+        new ConversionSettings("cue", Optional.of(new Window(0, 1)), 0.1, SmoothingKernel.NONE, Optional.empty(), filter, List.of(), 1));
+
+    assertThatThrownBy(() -> keeping.apply(Optional.empty()))
+        .hasMessageContainingAll("cue is 0 in some trials", "--keep-trials 'cue >= 0' or --keep-trials 'cue > 0'");
+    assertThat(keeping.apply(Optional.of("cue >= 0")).trialsOfTask()).containsExactly(KnownRates.TRIALS);
+    assertThat(keeping.apply(Optional.of("cue > 0")).trialsOfTask()).containsExactly(KnownRates.TRIALS - 1);
   }
 
   @Test
