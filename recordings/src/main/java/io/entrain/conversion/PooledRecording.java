@@ -101,23 +101,30 @@ final class PooledRecording {
   /** Refuses sessions that no common condition links to the others, as if one has left and right, and another L and R. */
   void requireCommonConditions() {
     Set<TaskKey> linked = new TreeSet<>(used.firstEntry().getValue().keys());
-    SequencedMap<String, Content> apart = new LinkedHashMap<>(used);
+    List<String> apart = new ArrayList<>(used.keySet());
     for (int round = 0; round < used.size(); round++) {
-      apart.values().stream().filter(content -> content.keys().stream().anyMatch(linked::contains)).toList().forEach(content -> {
-        linked.addAll(content.keys());
-        apart.values().remove(content);
-      });
+      for (String name : List.copyOf(apart)) {
+        List<TaskKey> own = content(name).keys();
+        if (own.stream().anyMatch(linked::contains)) {
+          linked.addAll(own);
+          apart.remove(name);
+        }
+      }
     }
     if (!apart.isEmpty()) {
       throw new ConfigException(
           ("the sessions have no condition in common: %s, and %s. Give equal conditions the same value; if they really differ, "
-              + "--impute-conditions fills in the missing ones").formatted(described(used.firstEntry()), described(apart.firstEntry())));
+              + "--impute-conditions fills in the missing ones")
+              .formatted(described(used.firstEntry().getKey()), described(apart.getFirst())));
     }
   }
 
-  private String described(Map.Entry<String, Content> session) {
-    return SafeText.printable(session.getKey()) + " has "
-        + SafeText.list(TaskKey.names(session.getValue().keys(), settings), 3, SafeText::quoted);
+  private String described(String session) {
+    return SafeText.printable(session) + " has " + SafeText.list(TaskKey.names(content(session).keys(), settings), 3, SafeText::quoted);
+  }
+
+  private Content content(String session) {
+    return Objects.requireNonNull(used.get(session));
   }
 
   /** {@code provenance}: gets the names of the sessions. */
@@ -143,7 +150,7 @@ final class PooledRecording {
   }
 
   private ConvertedRecording recording(SessionPart part) {
-    return Objects.requireNonNull(used.get(part.name())).recording();
+    return content(part.name()).recording();
   }
 
   /** The rates of each task, which are read when they are needed. {@code imputed}: whether those of a missing task are, or stay NaN. */

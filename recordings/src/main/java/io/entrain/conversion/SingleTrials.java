@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /** What the kept units did in each of the trials that are used. These are stored task by task. */
 final class SingleTrials {
@@ -40,6 +39,10 @@ final class SingleTrials {
   private final int[] units;
   private final int[] trials;
 
+  /** The number of spikes in each of these trials, and when they are in their windows, s. */
+  private final int[] spikeCounts;
+  private final DoubleSummaryStatistics range = new DoubleSummaryStatistics();
+
   SingleTrials(TrialPlan plan, Observation observation, int[] units) {
     this.plan = plan;
     this.observation = observation;
@@ -47,6 +50,15 @@ final class SingleTrials {
     times = plan.times();
     timing = times.timing();
     trials = Indices.sortedBy(plan.used(), trial -> plan.task()[trial]);
+    spikeCounts = new int[trials.length];
+    for (int index = 0; index < trials.length; index++) {
+      for (int unit : units) {
+        for (double timeS : spikesS(trials[index], unit)) {
+          spikeCounts[index]++;
+          range.accept(timeS);
+        }
+      }
+    }
   }
 
   /** Binned activity is left out if it is too much for an array. {@code gaps}: whether some units were not observed all the time. */
@@ -56,8 +68,7 @@ final class SingleTrials {
     long values = (long) trials.length * timing.rows() * units.length;
     RecordedActivity activity;
     if (times.recording() instanceof SpikeRecording) {
-      int[] counts = Arrays.stream(trials).map(this::spikeCount).toArray();
-      activity = new TrialSpikes(1000 * timing.lengthS(), tasks, folds, counts, index -> packedSpikes(trials[index]));
+      activity = new TrialSpikes(1000 * timing.lengthS(), tasks, folds, spikeCounts, this::packedSpikes);
     } else if (values > Integer.MAX_VALUE / 2) {
       return Optional.empty();
     } else {
@@ -80,19 +91,17 @@ final class SingleTrials {
     return spikesS;
   }
 
-  private int spikeCount(int trial) {
-    return Arrays.stream(units).map(unit -> spikesS(trial, unit).length).sum();
-  }
-
-  /** The spikes of a trial in order of time, then neuron, as {@link TrialSpikes#pack}ed numbers. */
-  private long[] packedSpikes(int trial) {
-    LongStream.Builder packed = LongStream.builder();
+  /** The spikes of a stored trial in order of time, then neuron, as {@link TrialSpikes#pack}ed numbers. */
+  private long[] packedSpikes(int index) {
+    long[] packed = new long[spikeCounts[index]];
+    int at = 0;
     for (int neuron = 0; neuron < units.length; neuron++) {
-      for (double timeS : spikesS(trial, units[neuron])) {
-        packed.add(TrialSpikes.pack(Math.max(0, 1000 * timeS), neuron));
+      for (double timeS : spikesS(trials[index], units[neuron])) {
+        packed[at++] = TrialSpikes.pack(Math.max(0, 1000 * timeS), neuron);
       }
     }
-    return packed.build().sorted().toArray();
+    Arrays.sort(packed);
+    return packed;
   }
 
   /**
@@ -169,10 +178,6 @@ final class SingleTrials {
     List<String> notes = new ArrayList<>();
     if (!(times.recording() instanceof SpikeRecording spikes)) {
       return notes;
-    }
-    DoubleSummaryStatistics range = new DoubleSummaryStatistics();
-    for (int trial : trials) {
-      Arrays.stream(units).forEach(unit -> Arrays.stream(spikesS(trial, unit)).forEach(range));
     }
     double longestS = Math.max(RESOLUTION_S, MOST_MISSED * timing.lengthS() / range.getCount());
     List<String> ends = new ArrayList<>();

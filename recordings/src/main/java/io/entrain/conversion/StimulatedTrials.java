@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.OptionalDouble;
 
 /**
  * Trials in which some neurons were stimulated, as a user describes them.
@@ -51,7 +50,7 @@ public record StimulatedTrials(String name, String trials, String units, String 
 
   /** This stimulation in one of the sorted tasks of a recording, still without its neurons. */
   Stimulation ofTask(TaskKey key, List<TaskKey> keys, double fromMs, double toMs) {
-    return new Stimulation(key.in(keys), key.undisturbed().in(keys), name, fromMs, toMs, new BitSet(), true, dose, OptionalDouble.empty());
+    return new Stimulation(key.in(keys), key.undisturbed().in(keys), name, fromMs, toMs, new BitSet(), true).with(dose);
   }
 
   /** Refuses a stimulation of none of the units that are used, or of all of them. */
