@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 public record RecordingSource(
     Path path, String format, Recording recording, List<Path> files, List<Note> notes, List<ReadingLog.Part> parts) {
   /** The window in the settings if none was given. */
-  static final String SHORTEST_TRIAL = "to the end of the shortest trial";
+  public static final String SHORTEST_TRIAL = "to the end of the shortest trial";
 
   public RecordingSource {
     files = List.copyOf(files);

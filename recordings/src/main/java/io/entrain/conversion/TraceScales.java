@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * A deconvolved trace is stored with the assumed mean rate over all of its time. Whoever holds out a fold multiplies it by a factor with
  * which the time outside of that fold has this mean, so that the held-out activity cancels. The factors are columns of the units.
  */
-final class TraceScales {
+public final class TraceScales {
   private static final String COLUMN = "scale_without_fold";
 
   private TraceScales() {}
@@ -43,7 +43,7 @@ final class TraceScales {
   }
 
   /** The factor of each unit if a fold is held out, which counts from 1. It is 1 for units that have none. */
-  static double[] of(AttributeTable units, int fold) {
+  public static double[] of(AttributeTable units, int fold) {
     return units.texts(COLUMN + fold).stream().mapToDouble(Condition::number).map(factor -> factor > 0 ? factor : 1).toArray();
   }
 }
