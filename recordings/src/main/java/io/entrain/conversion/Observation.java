@@ -179,11 +179,11 @@ final class Observation {
   }
 
   /** The next spike of each unit after a time ({@code shift} 0), or its last one before (-1); none if single spikes are not known. */
-  private DoubleStream neighboursS(int[] units, double timeS, int shift) {
+  private DoubleStream neighboursS(int[] units, double borderS, int shift) {
     DoubleStream.Builder found = DoubleStream.builder();
     if (recording instanceof SpikeRecording spikes) {
       for (int unit : units) {
-        int spike = spikes.first(unit, timeS) + shift;
+        int spike = spikes.first(unit, borderS) + shift;
         if (spike >= spikes.offsets()[unit] && spike < spikes.offsets()[unit + 1]) {
           found.add(spikes.times()[spike]);
         }

@@ -61,7 +61,7 @@ final class TaskGroups {
   }
 
   private void drop(TaskKey key, String reason) {
-    choice.dropIf(groups.remove(key)::get, reason);
+    choice.dropIf(Objects.requireNonNull(groups.remove(key))::get, reason);
   }
 
   /** Drops the tasks with a stimulation that have nothing to be compared with. */

@@ -109,7 +109,7 @@ record NumpyHeader(Path file, String what, Map<String, String> types, boolean fo
    * @param limit number of bytes that the array can have at most
    */
   int length(long elementBytes, long limit) {
-    double bytes = Arrays.stream(shape).asDoubleStream().reduce(Math.max(1, elementBytes), (product, extent) -> product * extent);
+    double bytes = Arrays.stream(shape).asDoubleStream().reduce((double) Math.max(1, elementBytes), (product, extent) -> product * extent);
     if (bytes > limit) {
       throw new DataFileException(file, what, "is damaged: it is too short for its shape " + Arrays.toString(shape));
     } else if (bytes > Integer.MAX_VALUE - 8) {
