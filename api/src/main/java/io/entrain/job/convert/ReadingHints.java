@@ -66,7 +66,7 @@ public record ReadingHints(
   /**
    * These hints with further ones, as they are typed in a table of sessions or in an answer to a {@link Question}.
    *
-   * @param options their values by their names, such as {@code time_unit} or {@code --time-unit}
+   * @param options their values by their names, such as {@code time_unit}, or by their flags
    */
   ReadingHints with(Map<String, String> options) {
     ObjectNode json = Json.of(this);
