@@ -1,7 +1,7 @@
 package io.entrain.provenance;
 
 import io.entrain.checkpoint.WeightsId;
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.IoFailures;

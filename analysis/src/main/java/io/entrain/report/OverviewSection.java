@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.PopulationMaps;
 import io.entrain.metrics.PopulationRates;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.TestResults;
+import io.entrain.recording.RecordedTrials;
 import java.util.Arrays;
 import java.util.Base64;
 

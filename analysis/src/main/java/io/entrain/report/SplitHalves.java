@@ -1,7 +1,7 @@
 package io.entrain.report;
 
 import io.entrain.comparison.SplitPsths;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import java.util.Arrays;
 import java.util.Map;
 

@@ -1,6 +1,5 @@
 package io.entrain.table;
 
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
@@ -11,6 +10,7 @@ import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
+import io.entrain.recording.RecordedTrials;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

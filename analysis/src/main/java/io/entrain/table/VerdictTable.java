@@ -1,10 +1,10 @@
 package io.entrain.table;
 
 import io.entrain.checkpoint.WeightsId;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TimeBins;
+import io.entrain.recording.RecordedTrials;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;

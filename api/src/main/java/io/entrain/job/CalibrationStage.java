@@ -1,11 +1,11 @@
 package io.entrain.job;
 
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentCopy;
 import io.entrain.experiment.ExperimentDirectory;

@@ -1,7 +1,6 @@
 package io.entrain.job;
 
 import io.entrain.checkpoint.VisibilityTimeout;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Directories;
 import io.entrain.initialisation.TargetDivision;
 import io.entrain.job.task.Subtasks;
@@ -11,6 +10,7 @@ import io.entrain.job.task.TaskKind;
 import io.entrain.job.task.TrialTasks;
 import io.entrain.job.task.Worker;
 import io.entrain.parallel.Parallel;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.SessionPart;
 import io.entrain.training.DividedBatch;
 import io.entrain.training.RemoteTrials;

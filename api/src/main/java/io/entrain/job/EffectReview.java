@@ -1,9 +1,9 @@
 package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.SafeText;
 import io.entrain.fit.FitSpec;

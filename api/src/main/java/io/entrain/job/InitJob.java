@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
@@ -9,7 +10,6 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.RunLock;

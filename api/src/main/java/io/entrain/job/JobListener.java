@@ -1,7 +1,7 @@
 package io.entrain.job;
 
-import io.entrain.experiment.ProgressListener;
 import io.entrain.output.OutputCheck;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.TrainingListener;
 import java.util.concurrent.CancellationException;
 

@@ -2,8 +2,8 @@ package io.entrain.job;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.conversion.RecordingIdentity;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.provenance.InitSources;

@@ -1,7 +1,7 @@
 package io.entrain.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.files.JsonFields;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;

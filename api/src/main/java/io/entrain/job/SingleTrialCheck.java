@@ -2,9 +2,9 @@ package io.entrain.job;
 
 import io.entrain.analysis.LearnedReader;
 import io.entrain.checkpoint.RestorePoint;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.CouplingEstimate;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.coupling.SingleTrialScore;

@@ -1,11 +1,11 @@
 package io.entrain.job;
 
+import io.entrain.comparison.RecordingFile;
+import io.entrain.comparison.StoredFolds;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordingFile;
-import io.entrain.conversion.StoredFolds;
 import io.entrain.experiment.NeuronChoice;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;

@@ -1,11 +1,11 @@
 package io.entrain.job;
 
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.job.task.TaskFolder;
 import io.entrain.job.task.TaskKind;
 import io.entrain.job.task.Worker;
 import io.entrain.parallel.Lazy;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.simulation.Backend;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import java.io.IOException;

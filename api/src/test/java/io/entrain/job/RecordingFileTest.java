@@ -2,7 +2,7 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

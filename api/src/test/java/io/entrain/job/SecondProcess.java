@@ -1,6 +1,6 @@
 package io.entrain.job;
 
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -4,7 +4,7 @@ import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.linalg.Vectors;
-import io.entrain.metrics.RecordedTrials;
+import io.entrain.recording.RecordedTrials;
 import java.awt.Color;
 import java.nio.file.Path;
 import java.util.Arrays;

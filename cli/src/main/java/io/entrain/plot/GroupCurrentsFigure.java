@@ -3,7 +3,7 @@ package io.entrain.plot;
 import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.metrics.RecordedTrials;
+import io.entrain.recording.RecordedTrials;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,6 @@
 package io.entrain.plot;
 
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
@@ -15,6 +14,7 @@ import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Legend.Entry;
 import io.entrain.plot.PanelGrid.Panel;
+import io.entrain.recording.RecordedTrials;
 import io.entrain.table.PerturbationTables;
 import java.awt.Color;
 import java.nio.file.Path;

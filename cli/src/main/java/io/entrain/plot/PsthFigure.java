@@ -2,10 +2,10 @@ package io.entrain.plot;
 
 import io.entrain.comparison.ComparedRates;
 import io.entrain.metrics.PeristimulusHistogram;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.SmoothedRates;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TrialData;
+import io.entrain.recording.RecordedTrials;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.entrain.plot;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.metrics.RecordedTrials;
+import io.entrain.recording.RecordedTrials;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

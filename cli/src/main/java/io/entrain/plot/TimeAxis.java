@@ -1,7 +1,7 @@
 package io.entrain.plot;
 
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.metrics.TestResults;
+import io.entrain.recording.RecordedTrials;
 import java.awt.Color;
 import java.awt.Stroke;
 import java.util.Arrays;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.metrics.SmoothedRates;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.metrics.TestResults;
+import io.entrain.recording.SmoothingKernel;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

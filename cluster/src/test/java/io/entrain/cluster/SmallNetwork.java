@@ -1,8 +1,8 @@
 package io.entrain.cluster;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;

@@ -1,7 +1,7 @@
 package io.entrain.comparison;
 
-import io.entrain.experiment.ProgressListener;
 import io.entrain.parallel.Lazy;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.SessionPart;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.RealArray;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.network.NeuronTable;
+import io.entrain.recording.RecordedTrials;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

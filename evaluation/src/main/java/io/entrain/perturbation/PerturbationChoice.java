@@ -9,7 +9,7 @@ import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ChoosableNeurons;
 import io.entrain.files.SafeText;
-import io.entrain.metrics.RecordedTrials;
+import io.entrain.recording.RecordedTrials;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
-import io.entrain.metrics.RecordedTrials;
+import io.entrain.recording.RecordedTrials;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -3,7 +3,7 @@ package io.entrain.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.comparison.SpikeTrains.Trial;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.SpikeDatasets;
+import io.entrain.recording.SpikeDatasets;
 import java.nio.file.Path;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;

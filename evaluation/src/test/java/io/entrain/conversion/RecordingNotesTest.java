@@ -3,9 +3,10 @@ package io.entrain.conversion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingNotes;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.experiment.ProgressListener;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.parallel.ProgressListener;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
+import io.entrain.comparison.RecordingFile;
+import io.entrain.comparison.StoredFolds;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.experiment.ProgressListener;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;

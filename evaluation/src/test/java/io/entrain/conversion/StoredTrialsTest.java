@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.experiment.ProgressListener;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.parallel.ProgressListener;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Trials;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
-import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.perturbation.PerturbationChoice.Change;
+import io.entrain.recording.RecordedTrials;
+import io.entrain.recording.SmoothingKernel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.input.FeedForwardRates;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.training.LocalExperiment;

@@ -1,6 +1,6 @@
 package io.entrain.fit;
 
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.rates.EstimatedRates;

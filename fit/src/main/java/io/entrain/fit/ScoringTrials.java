@@ -1,8 +1,8 @@
 package io.entrain.fit;
 
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.TrialBudget;
 import io.entrain.recording.ConvertedRecording.Session;

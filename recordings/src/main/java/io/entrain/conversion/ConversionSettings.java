@@ -1,7 +1,7 @@
 package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.reading.Silence;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Fold;
 import io.entrain.recording.ConvertedRecording.Timing;

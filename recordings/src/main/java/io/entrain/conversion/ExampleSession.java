@@ -2,9 +2,9 @@ package io.entrain.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.Silence;

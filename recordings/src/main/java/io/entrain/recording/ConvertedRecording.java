@@ -12,7 +12,6 @@ import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.SpikeDatasets;
 import io.entrain.session.storage.Hdf5Arrays;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -2,7 +2,6 @@ package io.entrain.recording;
 
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.SpikeDatasets;
 import java.util.List;
 
 /** The activity of several sessions, each in a group of the file, with its own numbers of neurons. */

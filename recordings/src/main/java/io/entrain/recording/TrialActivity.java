@@ -6,7 +6,6 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.linalg.Vectors;
-import io.entrain.metrics.SpikeDatasets;
 import java.util.function.IntFunction;
 
 /**

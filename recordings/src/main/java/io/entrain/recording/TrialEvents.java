@@ -6,8 +6,6 @@ import io.entrain.config.expression.Condition;
 import io.entrain.files.JsonFields;
 import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
-import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.session.Trials;

@@ -1,8 +1,6 @@
 package io.entrain.recording;
 
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.metrics.SmoothingKernel;
-import io.entrain.metrics.SpikeDatasets;
 import io.entrain.recording.ConvertedRecording.Session;
 import java.nio.file.Path;
 import java.util.ArrayList;

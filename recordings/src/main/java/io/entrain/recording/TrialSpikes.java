@@ -2,7 +2,6 @@ package io.entrain.recording;
 
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.linalg.Vectors;
-import io.entrain.metrics.SpikeDatasets;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.conversion.ConversionSettings.Window;
-import io.entrain.experiment.ProgressListener;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.parallel.ProgressListener;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.Trials;

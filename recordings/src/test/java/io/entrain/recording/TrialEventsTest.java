@@ -3,8 +3,6 @@ package io.entrain.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.metrics.RecordedTrials;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import java.nio.file.Path;

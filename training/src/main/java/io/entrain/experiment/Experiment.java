@@ -16,6 +16,7 @@ import io.entrain.network.InitialActivity;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.random.NormalField;
 import io.entrain.recording.Stimulation;

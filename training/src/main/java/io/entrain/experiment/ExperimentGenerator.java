@@ -18,6 +18,7 @@ import io.entrain.network.PlasticWiring;
 import io.entrain.network.StaticWiring;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;

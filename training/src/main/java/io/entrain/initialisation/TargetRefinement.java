@@ -1,9 +1,9 @@
 package io.entrain.initialisation;
 
 import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.parallel.ProgressListener;
 import java.util.List;
 
 /** Changes targets so that a trained network fires more nearly as it should. */

@@ -2,6 +2,8 @@ package io.entrain.metrics;
 
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.recording.RecordedTrials;
+import io.entrain.recording.SmoothingKernel;
 import java.util.Optional;
 
 /**

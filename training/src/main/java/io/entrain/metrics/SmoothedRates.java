@@ -1,5 +1,6 @@
 package io.entrain.metrics;
 
+import io.entrain.recording.SmoothingKernel;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.UnaryOperator;

@@ -8,6 +8,7 @@ import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.metrics.SpikeLog.Chunk;
+import io.entrain.recording.SpikeDatasets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.CurrentMeter;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.simulation.RangeView;
 import io.entrain.simulation.SpikeObserver;
 import java.util.Arrays;

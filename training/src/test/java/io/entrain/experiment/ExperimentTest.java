@@ -8,6 +8,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
 import io.entrain.network.NeuronRange;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.entrain.initialisation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import java.io.IOException;
 import java.nio.file.Files;

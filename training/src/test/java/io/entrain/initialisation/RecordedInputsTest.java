@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.NeuronChoice;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.FeedForwardSource;
 import io.entrain.recording.TableFile;
 import io.entrain.recording.TargetSource;

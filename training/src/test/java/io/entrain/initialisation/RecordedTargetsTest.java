@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.config.DatasetReference;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.TargetSource;
 import io.entrain.recording.TargetSource.Activity;
 import io.entrain.recording.TargetSource.Sigma;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.recording.RecordedTrials;
+import io.entrain.recording.SmoothingKernel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;

@@ -3,12 +3,12 @@ package io.entrain.training;
 import static io.entrain.training.ArrayComparison.wholeArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.experiment.ProgressListener;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.parallel.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

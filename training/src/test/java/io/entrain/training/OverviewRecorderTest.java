@@ -4,13 +4,13 @@ import static io.entrain.training.ArrayComparison.wholeArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.NetworkOverview;
 import io.entrain.metrics.PeristimulusHistogram;
 import io.entrain.metrics.PopulationRates;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.TargetSource;

@@ -1,8 +1,8 @@
 package io.entrain.training;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.TargetSource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.metrics.SourceCurrents;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.OnProcessors;
 import io.entrain.simulation.TrialKind;

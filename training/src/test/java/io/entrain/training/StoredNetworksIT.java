@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Directories;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
 import java.io.IOException;

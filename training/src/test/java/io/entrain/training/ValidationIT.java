@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
 import java.io.IOException;

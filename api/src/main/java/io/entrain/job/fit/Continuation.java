@@ -1,13 +1,13 @@
 package io.entrain.job.fit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Json;

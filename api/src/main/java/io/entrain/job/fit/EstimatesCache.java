@@ -1,7 +1,6 @@
 package io.entrain.job.fit;
 
-import io.entrain.conversion.RecordingFile;
-import io.entrain.experiment.ProgressListener;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
@@ -10,6 +9,7 @@ import io.entrain.job.DividedWork;
 import io.entrain.job.JobContext;
 import io.entrain.job.task.EstimationTasks;
 import io.entrain.job.task.TaskRecording;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.SessionPart;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.entrain.job.fit;
 
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;

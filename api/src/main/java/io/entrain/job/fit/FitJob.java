@@ -1,8 +1,8 @@
 package io.entrain.job.fit;
 
 import io.entrain.comparison.Ablation;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
@@ -18,10 +18,10 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.Reporter;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
-import io.entrain.metrics.RecordedTrials;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.simulation.Backend;

@@ -1,10 +1,10 @@
 package io.entrain.job.fit;
 
+import io.entrain.comparison.RecordingFile;
+import io.entrain.comparison.StoredFolds;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
-import io.entrain.conversion.RecordingFile;
-import io.entrain.conversion.StoredFolds;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;

@@ -2,8 +2,8 @@ package io.entrain.job.fit;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.checkpoint.WeightsId;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.UnitNames;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;

@@ -1,15 +1,15 @@
 package io.entrain.job.task;
 
 import io.entrain.comparison.ComparedSessions;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionBaseline;
 import io.entrain.comparison.SessionComparison;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.experiment.NeuronAttributes;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.provenance.ResultInputs;
 import java.nio.file.Path;
 import java.util.List;

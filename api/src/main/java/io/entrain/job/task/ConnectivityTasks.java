@@ -1,7 +1,7 @@
 package io.entrain.job.task;
 
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.coupling.HeldOutTrials;
 import io.entrain.coupling.SingleTrialScore;
 import io.entrain.coupling.SynapticWeights;

@@ -1,6 +1,6 @@
 package io.entrain.job.task;
 
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.files.DataFileException;
 import java.nio.file.Path;
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.Directories;
 import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
@@ -19,6 +18,7 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.SecondProcess;
 import io.entrain.job.SyntheticSessions;
 import io.entrain.metrics.SpikeFormat;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.perturbation.TimeOrigin;
 import io.entrain.training.RemoteTrials;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.entrain.job.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.conversion.RecordingFile;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.files.DataFileException;
 import java.io.IOException;
 import java.nio.file.Files;

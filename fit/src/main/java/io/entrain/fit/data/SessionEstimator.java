@@ -1,6 +1,6 @@
 package io.entrain.fit.data;
 
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.SessionPart;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.entrain.fit.data;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
-import io.entrain.conversion.RecordingFile;
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.SessionPart;

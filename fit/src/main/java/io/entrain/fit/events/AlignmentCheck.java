@@ -1,8 +1,8 @@
 package io.entrain.fit.events;
 
+import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.linalg.Quantiles;
 import io.entrain.parallel.Lazy;
 import io.entrain.recording.ConvertedRecording.Session;

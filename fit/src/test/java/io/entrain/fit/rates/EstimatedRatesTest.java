@@ -3,9 +3,9 @@ package io.entrain.fit.rates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.conversion.RecordingFile;
 import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;

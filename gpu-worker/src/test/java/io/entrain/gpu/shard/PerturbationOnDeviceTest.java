@@ -2,7 +2,7 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.experiment.ProgressListener;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;

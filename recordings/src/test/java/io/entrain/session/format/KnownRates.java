@@ -5,7 +5,7 @@ import io.entrain.conversion.Conversion;
 import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.conversion.FoldRule;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingOptions;

@@ -12,7 +12,7 @@ import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.Note;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Silence;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.RecordingSource;
-import io.entrain.experiment.ProgressListener;
 import io.entrain.files.DataFileException;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.session.SpikeRecording;
 import io.entrain.session.reading.ReadingOptions;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.entrain.conversion.RecordingSource;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.SmoothingKernel;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Trials;
 import io.entrain.session.reading.ReadingLog;

@@ -1,7 +1,7 @@
 package io.entrain.failure;
 
-import io.entrain.experiment.ProgressListener;
 import io.entrain.initialisation.InitOptions;
+import io.entrain.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;

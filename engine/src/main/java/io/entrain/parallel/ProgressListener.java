@@ -1,4 +1,4 @@
-package io.entrain.experiment;
+package io.entrain.parallel;
 
 /** Callback for the progress of a long operation. It is called often, from the threads that compute, so it must be fast and thread-safe. */
 @FunctionalInterface

@@ -1,10 +1,10 @@
-package io.entrain.conversion;
+package io.entrain.comparison;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SessionTrials;
-import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
+import io.entrain.conversion.ConversionAdvice;
+import io.entrain.conversion.TraceScales;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.parallel.Lazy;

@@ -1,18 +1,19 @@
-package io.entrain.conversion;
+package io.entrain.comparison;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
 import io.entrain.attributes.Indices;
-import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
 import io.entrain.conversion.ConversionSettings.Window;
+import io.entrain.conversion.RepeatedTrials;
+import io.entrain.conversion.TrialWindows;
 import io.entrain.files.JsonFields;
-import io.entrain.metrics.SmoothingKernel;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionPart;
+import io.entrain.recording.SmoothingKernel;
 import io.entrain.recording.TrialEvents;
 import io.entrain.session.Trials;
 import io.entrain.upgrade.EarlierRecordings;

@@ -1,4 +1,4 @@
-package io.entrain.metrics;
+package io.entrain.recording;
 
 import java.util.Arrays;
 import java.util.Locale;

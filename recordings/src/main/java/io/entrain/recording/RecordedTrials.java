@@ -1,4 +1,4 @@
-package io.entrain.metrics;
+package io.entrain.recording;
 
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;

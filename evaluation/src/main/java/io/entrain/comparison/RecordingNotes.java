@@ -1,9 +1,7 @@
-package io.entrain.conversion;
+package io.entrain.comparison;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.comparison.SessionTrials;
-import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.VarianceShare;
+import io.entrain.conversion.RecordingSource;
 import io.entrain.files.JsonFields;
 import io.entrain.linalg.Vectors;
 import io.entrain.recording.ConvertedRecording;

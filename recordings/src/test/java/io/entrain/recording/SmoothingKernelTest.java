@@ -1,4 +1,4 @@
-package io.entrain.metrics;
+package io.entrain.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

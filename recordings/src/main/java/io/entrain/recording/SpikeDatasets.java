@@ -1,4 +1,4 @@
-package io.entrain.metrics;
+package io.entrain.recording;
 
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.ElementType;
