@@ -172,6 +172,7 @@ class ArrayLayoutTest {
   @Test
   void shouldReadATableWithARowForEachSpike() throws IOException {
     double[] rows = IntStream.range(0, 40).mapToDouble(i -> i % 2 == 0 ? i / 2 * 0.25 : i / 2 % 2).toArray();
+    options = options.withIds(Identifiers.NONE.withUnit(List.of("2")));
     assertThat(with("cluster", grid(20, 2, rows)).spikes()).startsWith("0 0.0 0.5 1.0").contains("; 1 0.25 0.75");
   }
 
