@@ -10,6 +10,7 @@ import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.SourceOption;
+import io.entrain.session.storage.Descriptions;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.entrain.session.Recording;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.Role;
+import io.entrain.session.storage.Descriptions;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
 import java.io.IOException;

@@ -9,8 +9,10 @@ import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.Question;
 import io.entrain.session.spikes.LabelledSpikes;
 import io.entrain.session.spikes.SpikeLabels;
+import io.entrain.session.spikes.SpikeLists;
 import io.entrain.session.spikes.SpikeRanges;
 import io.entrain.session.spikes.UnitLabels;
+import io.entrain.session.storage.Descriptions;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -182,9 +185,16 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
     return builder.isCategorical() ? Optional.of(builder.build()) : Optional.empty();
   }
 
-  /** As {@link SpikeRanges#of}, if the units are given in this way; otherwise empty. */
-  Optional<int[]> ranges() throws IOException {
-    return units.isPresent() && units.get().length() != times.length() ? ranges(units.get(), times.length()) : Optional.empty();
+  /** The times of each unit, if {@link SpikeRanges} give the units; otherwise empty. */
+  Optional<SpikeLists> ranges() throws IOException {
+    if (units.isEmpty() || units.get().length() == times.length()) {
+      return Optional.empty();
+    }
+    int[] offsets = ranges(units.get(), times.length()).orElseThrow();
+    double[] all = times.numbers();
+    List<double[]> trains =
+        IntStream.range(1, offsets.length).mapToObj(end -> Arrays.copyOfRange(all, offsets[end - 1], offsets[end])).toList();
+    return Optional.of(new SpikeLists(trains.size(), 1, trains));
   }
 
   /** The trial of each spike. If there are as many trials as spikes, an array such as {@code trial_id} describes the trials. */

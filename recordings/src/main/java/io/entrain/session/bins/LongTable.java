@@ -5,9 +5,9 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
 import io.entrain.session.reading.ColumnNames;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -26,8 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A table with a time and a unit in each row. Decides from the data whether a row is a spike, or a bin of that unit. Bins lie on a grid,
- * occur once, and have a column of values. Spikes with rounded times can do so too, but they neither fill the grid nor avoid each other.
+ * A table with a time and a unit in each row. Its rows are bins of that unit if an option or a name says that a column has their activity,
+ * or if each unit has one row for each time of a grid. Otherwise they are spikes. The values can only refuse either reading.
  *
  * @param rows with the times as the file has them
  * @param time the name of their column
@@ -54,12 +54,12 @@ public record LongTable(
   }
 
   /**
-   * Reads the rows as bins; empty if they are spikes.
+   * The meaning of the rows as bins; empty if they are spikes.
    *
    * @param options their dataset may name the column of the values, or that of the times if the rows are spikes
    * @throws ConfigException if the data or the options speak against spikes, but do not suffice for bins
    */
-  public Optional<Recording> readBins(ReadingOptions options, ReadingLog log) {
+  public Optional<Layout> bins(ReadingOptions options, ReadingLog log) {
     List<String> chosen =
         options.dataset().map(text -> ColumnNames.matching(text.substring(text.lastIndexOf('/') + 1), names())).orElse(List.of());
     List<String> candidates = chosen.isEmpty() ? measured(options.ids()) : chosen;
@@ -80,7 +80,7 @@ public record LongTable(
         : asSpikes(candidates, false, SPARSE, options, log);
   }
 
-  private Optional<Recording> onGrid(
+  private Optional<Layout> onGrid(
       LabelledSpikes scaled, double stepS, List<String> columns, boolean expected, ReadingOptions options, ReadingLog log) {
     List<SpikeLabels> others = rows.columns().stream()
         .filter(column -> !isCalledActivity(column.name()) && !(expected && List.of(column.name()).equals(columns))).toList();
@@ -106,7 +106,7 @@ public record LongTable(
       log.use(rows.group() + time, Role.BIN_TIMES);
       RowTimes.noteUnused(rows.timesS(), time, options, log);
       log.note("each row is a bin of one unit, with its activity in %s; %s says that it is a spike".formatted(values, option(time)));
-      return Optional.of(new UnitBins(file, scaled, key, stepS).read(values, numbers.apply(values), time, options, log));
+      return Optional.of(new UnitBins(file, scaled, key, stepS).layout(values, numbers.apply(values), time, options, log));
     }
     boolean doubtful = coarse && !unexplained.isEmpty() && occupancy.pairs() >= Occupancy.MIN_PAIRS;
     if (doubtful) {
@@ -121,7 +121,7 @@ public record LongTable(
    *
    * @param obstacle why they cannot be bins
    */
-  private Optional<Recording> asSpikes(
+  private Optional<Layout> asSpikes(
       List<String> candidates, boolean contradicted, String obstacle, ReadingOptions options, ReadingLog log) {
     List<String> named = candidates.stream().filter(LongTable::isCalledActivity).toList();
     String column = (named.isEmpty() ? candidates : named).getFirst();

@@ -3,9 +3,7 @@ package io.entrain.session.bins;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableLimits;
 import io.entrain.config.ConfigException;
-import io.entrain.session.BinnedRecording;
 import io.entrain.session.Segments;
-import io.entrain.session.Trials;
 import io.entrain.session.reading.BinTimes;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;
@@ -14,6 +12,7 @@ import io.entrain.session.reading.ReadingOptions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -162,17 +161,15 @@ final class RowBins {
   }
 
   /** {@code name}: of the activity. {@code time}: the name of the column with the times. */
-  BinnedRecording recording(String name, double[] values, AttributeTable units, String time, ReadingOptions options, ReadingLog log) {
+  BinLayout layout(String name, double[] values, AttributeTable units, String time, ReadingOptions options, ReadingLog log) {
     if (axis.binWidthS() == 1 && options.binWidthS().isEmpty() && options.values().isPresent()) {
       throw Question.refusal(
           "--source-bin: must be given, such as 10ms or 1s, because " + time + " has steps of 1, which may be numbers of bins or seconds",
           List.of(Answer.open("--source-bin", "WIDTH", Question.sizes(units.rows(), parts()) + ", " + bins + " bins")));
     }
     options.axes().ifPresent(_ -> log.note("--axes has no effect: the columns of the table name the units and the times"));
-    BinTimes given = options.binWidthS().map(widthS -> axis.withWidth(widthS, bins, time, log)).orElse(axis);
-    BinTimes found = given.beginnings(time, log);
-    BinnedRecording recording = new BinnedTable(name, new long[] {parts(), bins, units.rows()}, values)
-        .recording(units, Trials.none(), found.segments(), options.withBin(found.binWidthS()).withAxes("trial,time,unit"), log);
-    return trials.trials().count() == 0 ? recording : recording.with(trials.trials());
+    BinTimes found = axis.withWidth(options, bins, time, log).beginnings(time, log);
+    BinnedTable table = new BinnedTable(name, new long[] {parts(), bins, units.rows()}, values);
+    return BinLayout.of(table, units, trials.trials(), Optional.of(found), options.withAxes("trial,time,unit"));
   }
 }

@@ -72,7 +72,7 @@ public record StoredTimeAxis(NamedArray array) {
       return Optional.empty();
     }
     options.samplingHz().ifPresent(_ -> log.note("--sampling-rate has no effect: the times of the bins are those of " + array.name()));
-    BinTimes found = options.binWidthS().map(given -> stored.withWidth(given, bins, array.name(), log)).orElse(stored);
+    BinTimes found = stored.withWidth(options, bins, array.name(), log);
     if (centres) {
       return Optional.of(found.fromCentres());
     }

@@ -4,9 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
 import io.entrain.session.Trials;
-import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;
@@ -27,17 +25,17 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads a table whose rows are the bins of single units. */
+/** Settles the meaning of a table whose rows are the bins of single units. */
 record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
   /** A table with zeros has a row for most bins, unless the units have different times. */
   private static final double MIN_FILL = 0.5;
   private static final int MAX_PERIODS = 50;
 
   /** {@code name}, {@code time}: the names of the columns with the values and the times. */
-  Recording read(String name, IntToDoubleFunction values, String time, ReadingOptions options, ReadingLog log) {
+  BinLayout layout(String name, IntToDoubleFunction values, String time, ReadingOptions options, ReadingLog log) {
     SpikeIds ids = new SpikeIds(rows, Trials.none(), identifiers(options.ids()));
     UnitLabels labels = rows.units(ids, options.ids(), log);
-    AttributeTable units = AreaColumn.added(rows.describe(labels, ids, log));
+    AttributeTable units = rows.describe(labels, ids, log);
     if (options.ids().unit().isEmpty() && !options.ids().deniesSessions()) {
       checkPeriods(ids, options.ids());
     }
@@ -75,7 +73,7 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     if (omitsZeros) {
       OmittedZeros.fill(activity, hasRow, bins.bins(), units.rows(), options.trials().silence(), log);
     }
-    return bins.recording(name, activity, units, time, withKind(name, activity, options, log), log);
+    return bins.layout(name, activity, units, time, withKind(name, activity, options, log), log);
   }
 
   /** The options with what the name of the column says of its values. */

@@ -2,7 +2,6 @@ package io.entrain.session.bins;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
-import io.entrain.session.Recording;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -16,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Reads a table whose rows are the bins of all units, if other columns or the times divide it into trials.
+ * A table whose rows are the bins of all units, if other columns or the times divide it into trials.
  *
  * @param rows the times as the file has them, with the columns that are no units
  * @param time the name of the column with the times
@@ -37,13 +36,13 @@ public record WideTrials(Path file, LabelledSpikes rows, String time) {
   }
 
   /**
-   * Reads the recording.
+   * Settles the meaning of the table.
    *
    * @param values the activity, {@code [row * units + unit]}
    * @param certain whether the names of the columns show that they are units
    * @throws DataFileException if the rows are no bins
    */
-  public Recording read(double[] values, AttributeTable units, boolean certain, ReadingOptions options, ReadingLog log) {
+  public BinLayout layout(double[] values, AttributeTable units, boolean certain, ReadingOptions options, ReadingLog log) {
     LabelledSpikes scaled = RowTimes.inSeconds(rows, options);
     double[] timesS = scaled.timesS();
     List<SpikeLabels> known = rows.trialParts(options.ids());
@@ -71,7 +70,7 @@ public record WideTrials(Path file, LabelledSpikes rows, String time) {
     for (int row = 0; row < timesS.length; row++) {
       System.arraycopy(values, row * units.rows(), activity, bins.place(row) * units.rows(), units.rows());
     }
-    return bins.recording(String.valueOf(file.getFileName()), activity, units, time, options, log);
+    return bins.layout(String.valueOf(file.getFileName()), activity, units, time, options, log);
   }
 
   private DataFileException unequalSteps() {

@@ -2,7 +2,7 @@ package io.entrain.session.format;
 
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Recording;
-import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.arrays.ArrayReader;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.ArrayFile;
@@ -35,7 +35,7 @@ final class ArrayFiles {
   /** Reads the recording in an open file. */
   static Recording recording(ArrayFile file, ReadingOptions options, ReadingLog log) throws IOException {
     Optional<Recording> imaged = Suite2pFormat.readMatlab(file, options, log);
-    return imaged.isPresent() ? imaged.get() : ArrayLayout.read(file, options, log);
+    return imaged.isPresent() ? imaged.get() : ArrayReader.read(file, options, log);
   }
 
   /** Opens a file, reads from it and closes it. */

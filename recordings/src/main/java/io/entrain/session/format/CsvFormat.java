@@ -12,15 +12,16 @@ import io.entrain.session.Recording;
 import io.entrain.session.Spelling;
 import io.entrain.session.reading.ColumnNames;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import io.entrain.session.reading.SourceOption;
 import io.entrain.session.rows.CsvRows;
+import io.entrain.session.rows.LongRows;
 import io.entrain.session.rows.SpikeColumns;
 import io.entrain.session.rows.SpikeLines;
-import io.entrain.session.rows.SpikeRows;
 import io.entrain.session.rows.WideRows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * A table with a header: a text, a workbook, a Parquet file, or the folder into which the threads of NEST write. Either each line has a
- * time and a unit ({@link SpikeRows}), or it is a time with a column for each unit ({@link WideRows}). See also {@link SpikeColumns} and
+ * time and a unit ({@link LongRows}), or it is a time with a column for each unit ({@link WideRows}). See also {@link SpikeColumns} and
  * {@link SpikeLines}.
  */
 final class CsvFormat implements RecordingFormat {
@@ -63,10 +64,14 @@ final class CsvFormat implements RecordingFormat {
   @Override
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     (Files.isDirectory(source) ? TableFiles.partsIn(source) : List.of(source)).forEach(log::read);
+    return layout(source, options, log).read(log);
+  }
+
+  private static Layout layout(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     String sheet = sheet(source, options, log);
-    Optional<Recording> trains = SpikeColumns.read(source, sheet, options, log);
+    Optional<Layout> trains = SpikeColumns.layout(source, sheet, options, log);
     if (trains.isEmpty() && sheet.isEmpty() && SpikeLines.areIn(source)) {
-      trains = Optional.of(SpikeLines.read(source, log).recording(options, log));
+      trains = Optional.of(SpikeLines.read(source, log).layout(options, log));
     }
     if (trains.isPresent()) {
       withColumns(source, List.of(), options, log);
@@ -82,8 +87,8 @@ final class CsvFormat implements RecordingFormat {
       boolean isLong = unit.isPresent() || options.ids().deniesUnits();
       log.use(table.header().get(time), isLong ? Role.SPIKE_TIMES : Role.SETTING);
       return isLong
-          ? new SpikeRows(source, table, time, unit, known).read(() -> TableReader.openSheet(source, sheet, _ -> {}), log)
-          : new WideRows(source, status.isPresent() ? table.withoutFirst() : table, time, known).read(status, log);
+          ? new LongRows(source, table, time, unit, known).layout(() -> TableReader.openSheet(source, sheet, _ -> {}), log)
+          : new WideRows(source, status.isPresent() ? table.withoutFirst() : table, time, known).layout(status, log);
     }
   }
 
@@ -126,7 +131,7 @@ final class CsvFormat implements RecordingFormat {
         name -> hasHeader(
             source, name, header -> hasTimes(header) && Meaning.SPIKE_UNIT.all(header).stream().anyMatch(CsvFormat::isOfUnits)),
         name -> hasHeader(source, name, CsvFormat::hasTimes),
-        name -> SpikeColumns.read(source, name, options, new ReadingLog()).isPresent())
+        name -> SpikeColumns.layout(source, name, options, new ReadingLog()).isPresent())
         .map(test -> names.stream().filter(test).toList()).filter(sheets -> !sheets.isEmpty()).findFirst().orElse(List.of());
     if (found.size() > 1) {
       throw Question.refusal(

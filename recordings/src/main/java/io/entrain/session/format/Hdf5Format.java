@@ -3,7 +3,7 @@ package io.entrain.session.format;
 import io.entrain.attributes.TableFiles;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Recording;
-import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.arrays.ArrayReader;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.Hdf5Arrays;
@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An HDF5 file with named arrays (see {@link ArrayLayout}). JLD, JLD2 and MATLAB v7.3 files are HDF5 files, too. */
+/** An HDF5 file with named arrays (see {@link ArrayReader}). JLD, JLD2 and MATLAB v7.3 files are HDF5 files, too. */
 final class Hdf5Format implements RecordingFormat {
   @Override
   public String name() {

@@ -2,7 +2,7 @@ package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
 import io.entrain.session.Recording;
-import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.arrays.ArrayReader;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.MatlabVariables;
@@ -23,7 +23,7 @@ import us.hebi.matlab.mat.types.Source;
 import us.hebi.matlab.mat.types.Sources;
 
 /**
- * A MATLAB file of version 5 to 7 with named arrays (see {@link ArrayLayout}). Fields of structures are arrays such as {@code units/area};
+ * A MATLAB file of version 5 to 7 with named arrays (see {@link ArrayReader}). Fields of structures are arrays such as {@code units/area};
  * a field of a structure array has one value for each element.
  */
 final class MatlabFormat implements RecordingFormat {

@@ -2,7 +2,7 @@ package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
 import io.entrain.session.Recording;
-import io.entrain.session.arrays.ArrayLayout;
+import io.entrain.session.arrays.ArrayReader;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.NumpyArchive;
@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A NumPy file: {@code .npz} with named arrays (see {@link ArrayLayout}), or {@code .npy} with binned activity. */
+/** A NumPy file: {@code .npz} with named arrays (see {@link ArrayReader}), or {@code .npy} with binned activity. */
 final class NumpyFormat implements RecordingFormat {
   @Override
   public String name() {

@@ -11,13 +11,13 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.session.Meaning;
 import io.entrain.session.Trials;
 import io.entrain.session.arrays.ArrayChoice;
-import io.entrain.session.arrays.Descriptions;
 import io.entrain.session.arrays.PynappleFile;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import io.entrain.session.rows.SpikeLines;
+import io.entrain.session.storage.Descriptions;
 import io.entrain.session.storage.Hdf5Arrays;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NumberGrid;
@@ -61,7 +61,7 @@ public final class TrialFile {
       return RecordingFormat.of(path).open(path, options, log).trials();
     } else if (path.toString().matches("(?i).*\\.npy")) {
       NumpyFile file = new NumpyFile(path, NumpyArray.read(log.read(path)), "trials");
-      return Trials.of(new Descriptions(NamedArray.of(file), options.trialUnit(), log).trials(), options.trialUnit());
+      return Trials.of(new Descriptions(NamedArray.of(file), "", options.trialUnit(), log).trials(), options.trialUnit());
     } else if (new ConvertedFormat().recognises(path)) {
       try (Hdf5File file = Hdf5File.open(log.read(path))) {
         return ConvertedFormat.trials(file);
@@ -79,7 +79,7 @@ public final class TrialFile {
       }
       List<NamedArray> all = ofTrials(path, NamedArray.of(file), options);
       PynappleFile.of(all, log);
-      Descriptions descriptions = new Descriptions(all, options.trialUnit(), log);
+      Descriptions descriptions = new Descriptions(all, "", options.trialUnit(), log);
       AttributeTable named = descriptions.trials();
       return withTimestamps(Trials.of(named.rows() > 0 ? named : descriptions.onlyTrials(), options.trialUnit()), all, log);
     });

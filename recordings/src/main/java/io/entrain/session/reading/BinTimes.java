@@ -88,12 +88,16 @@ public record BinTimes(double binWidthS, Segments segments) {
   }
 
   /**
-   * These bins with the length that the user gives. The times may then be milliseconds, or numbers of bins.
+   * These bins with the length that the user gives, if any. The times may then be milliseconds, or numbers of bins.
    *
    * @param what the array or column with the times; for messages
    * @throws ConfigException if the times say otherwise
    */
-  public BinTimes withWidth(double givenS, int bins, String what, ReadingLog log) {
+  public BinTimes withWidth(ReadingOptions options, int bins, String what, ReadingLog log) {
+    if (options.binWidthS().isEmpty()) {
+      return this;
+    }
+    double givenS = options.binWidthS().get();
     double ratio = givenS / binWidthS;
     if (areIndices()) {
       return new BinTimes(givenS, Segments.from(0));

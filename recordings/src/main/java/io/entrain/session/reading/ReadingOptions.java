@@ -48,6 +48,11 @@ public record ReadingOptions(
         Identifiers.NONE);
   }
 
+  /** The length of a bin that the user gives, as such or as a rate of frames, s. */
+  public Optional<Double> binLengthS() {
+    return binWidthS.or(() -> samplingHz.map(hz -> 1 / hz));
+  }
+
   /** The unit of the times of trials, s. */
   public double trialUnit() {
     return trials.secondsPerUnit().orElse(secondsPerUnit);

@@ -1,18 +1,15 @@
 package io.entrain.session.rows;
 
-import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
-import io.entrain.session.Trials;
+import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
 import io.entrain.session.spikes.SpikeLists;
-import io.entrain.session.spikes.SpikesOfUnits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,8 +36,8 @@ public final class SpikeColumns {
     Arrays.fill(last, Double.NEGATIVE_INFINITY);
   }
 
-  /** Reads such a table; empty if the file has another form, which as a rule shows within a few rows. */
-  public static Optional<Recording> read(Path file, String sheet, ReadingOptions options, ReadingLog log) {
+  /** The meaning of such a table; empty if the file has another form, which as a rule shows within a few rows. */
+  public static Optional<Layout> layout(Path file, String sheet, ReadingOptions options, ReadingLog log) {
     SpikeColumns table;
     try (TableReader reader = TableReader.openWithAnyHeader(file, sheet, _ -> {})) {
       if (reader.header().size() < 2 || Meaning.SPIKE_TIME.in(reader.header()).isPresent()) {
@@ -60,7 +57,7 @@ public final class SpikeColumns {
     }
     return table.rows < Math.max(MIN_ROWS, table.header.size()) || 2 * table.ordered > table.rows
         ? Optional.empty()
-        : table.recording(options, log);
+        : table.layout(options, log);
   }
 
   /** Whether the first row has times. Whole numbers are the names of units. */
@@ -86,7 +83,7 @@ public final class SpikeColumns {
     return true;
   }
 
-  private Optional<Recording> recording(ReadingOptions options, ReadingLog log) {
+  private Optional<Layout> layout(ReadingOptions options, ReadingLog log) {
     List<double[]> trains = new ArrayList<>();
     List<String> ids = new ArrayList<>();
     for (int column = 0; column < last.length; column++) {
@@ -103,10 +100,6 @@ public final class SpikeColumns {
     }
     log.use("columns", Role.SPIKE_TIMES);
     log.note("each column is taken as the spike times of a unit");
-    SpikeLists lists = new SpikeLists(trains.size(), 1, trains);
-    double[] times = lists.times();
-    options.inUnitOf(header.getLast(), log).toSeconds(times, log);
-    AttributeTable units = AttributeTable.ofRows(ids.size()).with("id", ids.toArray(String[]::new));
-    return Optional.of(SpikesOfUnits.sorted(times, lists.offsets(), units, Trials.none(), log));
+    return Optional.of(new SpikeLists(trains.size(), 1, trains).layout(ids, options.inUnitOf(header.getLast(), log), log));
   }
 }

@@ -1,23 +1,20 @@
 package io.entrain.session.rows;
 
-import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableFiles;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
-import io.entrain.session.Recording;
-import io.entrain.session.Trials;
+import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
-import io.entrain.session.spikes.SpikesOfUnits;
+import io.entrain.session.spikes.SpikeLists;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,28 +70,25 @@ public record SpikeLines(Path file, List<List<String>> lines) {
   }
 
   /**
-   * The recording.
+   * The meaning of the lines.
    *
    * @throws DataFileException if the lines could also be the rows of a table
    */
-  public Recording recording(ReadingOptions options, ReadingLog log) {
+  public Layout layout(ReadingOptions options, ReadingLog log) {
     boolean named = lines.stream().allMatch(line -> line.isEmpty() || !isNumber(line.getFirst())) || areNumbered(log);
-    int names = named ? 1 : 0;
-    int[] offsets = new int[lines.size() + 1];
-    for (int unit = 0; unit < lines.size(); unit++) {
-      offsets[unit + 1] = offsets[unit] + Math.max(0, lines.get(unit).size() - names);
+    List<double[]> trains = new ArrayList<>();
+    List<String> ids = new ArrayList<>();
+    for (List<String> line : lines) {
+      trains.add(line.stream().skip(named ? 1 : 0).mapToDouble(value -> number(ids.size(), value)).toArray());
+      ids.add(named && !line.isEmpty() ? line.getFirst().replaceFirst(":$", "") : Integer.toString(ids.size() + 1));
     }
-    double[] times = new double[offsets[lines.size()]];
-    for (int unit = 0; unit < lines.size(); unit++) {
-      for (int spike = offsets[unit]; spike < offsets[unit + 1]; spike++) {
-        times[spike] = number(unit, lines.get(unit).get(spike - offsets[unit] + names));
-      }
+    requireSpikes(trains);
+    if (Set.copyOf(ids).size() < ids.size()) {
+      throw new DataFileException(file, "two lines have the same name", "each line must have the spikes of another neuron");
     }
-    requireSpikes(times, offsets);
     log.use(named ? "first value of each line" : "lines", named ? Role.SPIKE_UNITS : Role.SPIKE_TIMES);
     log.use(named ? "other values" : "lines", Role.SPIKE_TIMES);
-    options.toSeconds(times, log);
-    return SpikesOfUnits.sorted(times, offsets, units(named), Trials.none(), log);
+    return new SpikeLists(trains.size(), 1, trains).layout(ids, options, log);
   }
 
   /** Whether the first value of each line is its number, from 0 or 1, and not a time. */
@@ -111,16 +105,6 @@ public record SpikeLines(Path file, List<List<String>> lines) {
     return false;
   }
 
-  private AttributeTable units(boolean named) {
-    String[] ids = new String[lines.size()];
-    Arrays.setAll(
-        ids, unit -> named && !lines.get(unit).isEmpty() ? lines.get(unit).getFirst().replaceFirst(":$", "") : Integer.toString(unit + 1));
-    if (new HashSet<>(Arrays.asList(ids)).size() < ids.length) {
-      throw new DataFileException(file, "two lines have the same name", "each line must have the spikes of another neuron");
-    }
-    return AttributeTable.ofRows(ids.length).with("id", ids);
-  }
-
   private double number(int line, String value) {
     double number = Condition.number(value);
     if (Double.isNaN(number)) {
@@ -130,17 +114,10 @@ public record SpikeLines(Path file, List<List<String>> lines) {
   }
 
   /** Lines of equal length could be rows with a time and a unit, or with rates. The times of a neuron ascend. */
-  private void requireSpikes(double[] times, int[] offsets) {
-    if (lines.stream().map(List::size).distinct().count() > 1) {
-      return;
-    }
-    boolean ascending = times.length > 2 * lines.size();
-    for (int unit = 0; unit < lines.size(); unit++) {
-      for (int spike = offsets[unit] + 1; spike < offsets[unit + 1]; spike++) {
-        ascending &= times[spike] > times[spike - 1];
-      }
-    }
-    if (!ascending) {
+  private void requireSpikes(List<double[]> trains) {
+    boolean ascend =
+        trains.stream().allMatch(times -> times.length > 2 && IntStream.range(1, times.length).allMatch(i -> times[i] > times[i - 1]));
+    if (!ascend && lines.stream().map(List::size).distinct().count() == 1) {
       throw new DataFileException(
           file, "has no header",
           "add a line with the names of the columns, such as spike_time,unit, or write the spikes of each neuron in a line");

@@ -4,8 +4,8 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.TableReader.Row;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.BinLayout;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.bins.RowTimes;
@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads a table with a row for each bin and a column for each unit. Other columns may describe trials or behaviour. */
+/** A table with a row for each bin and a column for each unit. Other columns may describe trials or behaviour. */
 public final class WideRows {
   private static final String NUMBER = "must be a number, because each column but the time has the activity of a unit";
   private static final String LACK_OF_UNITS =
@@ -61,7 +61,7 @@ public final class WideRows {
   }
 
   /** {@code status}: a row with a text for each unit. */
-  public Recording read(Optional<Row> status, ReadingLog log) {
+  public BinLayout layout(Optional<Row> status, ReadingLog log) {
     double[] times = lines.values(List.of(time), "must be a number");
     List<Integer> columns = IntStream.range(0, header.size()).filter(column -> column != time && !isIndex(column)).boxed().toList();
     // A unit whose cells cannot be read must be refused, and not left out.
@@ -69,12 +69,12 @@ public final class WideRows {
         .filter(column -> (lines.hasNumbers(column) || isNumbered(column) && lines.hasNumberInText(column)) && !isNamed(column)).toList();
     if (options.dataset().isPresent()) {
       List<String> chosen = ColumnNames.matching(options.dataset().get(), header);
-      return read(times, columns, named(chosen.size() == 1 ? columns : numbers, chosen), true, status, log);
+      return layout(times, columns, named(chosen.size() == 1 ? columns : numbers, chosen), true, status, log);
     }
     UnitColumns candidates = new UnitColumns(withoutColumnsOfTrials(numbers).stream().map(header::get).toList());
     Optional<List<String>> stated = candidates.stated();
     if (stated.isPresent() && stated.get().size() > 1) {
-      return read(times, columns, named(numbers, stated.get()), true, status, log);
+      return layout(times, columns, named(numbers, stated.get()), true, status, log);
     } else if (stated.isEmpty() && !candidates.candidates().isEmpty()) {
       throw Question.refusal(
           "the names of the columns do not say which of them are units. If each line is a bin with a column for each unit, list these "
@@ -82,7 +82,7 @@ public final class WideRows {
           Stream.concat(candidates.choices().stream().map(choice -> Answer.of("--dataset", choice)), columnsOfIds().stream()).toList());
     }
     try {
-      return read(times, columns, named(numbers, stated.orElse(List.of())), false, status, log);
+      return layout(times, columns, named(numbers, stated.orElse(List.of())), false, status, log);
     } catch (DataFileException e) {
       throw new DataFileException(file, e.what(), e.rule() + "; " + LACK_OF_UNITS, new Question(LACK_OF_UNITS, columnsOfIds()));
     }
@@ -103,7 +103,7 @@ public final class WideRows {
   }
 
   /** {@code activity}: those of the columns that are units. {@code certain}: whether the rows must therefore be bins. */
-  private Recording read(
+  private BinLayout layout(
       double[] times, List<Integer> columns, List<Integer> activity, boolean certain, Optional<Row> status, ReadingLog log) {
     boolean ascending = IntStream.range(1, times.length).allMatch(row -> times[row] > times[row - 1]);
     double[] values = lines.values(activity.isEmpty() ? columns : activity, NUMBER);
@@ -119,15 +119,15 @@ public final class WideRows {
     List<Integer> others = columns.stream().filter(column -> !log.knows(header.get(column))).toList();
     Optional<LabelledSpikes> rows = withTrials(times, ascending, others, certain, log);
     ReadingOptions known = StatedValues.ofWideTable(file, units.texts("id"), values, options, log);
-    Recording recording = rows.isPresent()
-        ? new WideTrials(file, rows.get(), header.get(time)).read(values, units, certain, known, log)
+    BinLayout layout = rows.isPresent()
+        ? new WideTrials(file, rows.get(), header.get(time)).layout(values, units, certain, known, log)
         : session(times, values, units, known, log);
     for (int column : others.stream().filter(each -> !log.knows(header.get(each))).toList()) {
       log.leaveOut(
           header.get(column), lines.hasNumbers(column) ? "it is not named as a unit; --dataset lists the units" : "it has no numbers");
     }
     log.ignore(header, "it counts the lines");
-    return recording;
+    return layout;
   }
 
   private boolean isNumbered(int column) {
@@ -171,11 +171,11 @@ public final class WideRows {
     return Optional.of(new LabelledSpikes(times, labels, SpikeLabels.combine(List.of(), times.length), trials, "", false));
   }
 
-  private Recording session(double[] times, double[] values, AttributeTable units, ReadingOptions known, ReadingLog log) {
+  private BinLayout session(double[] times, double[] values, AttributeTable units, ReadingOptions known, ReadingLog log) {
     double unitS = options.secondsPerUnit();
     double[] timesS = Arrays.stream(times).map(value -> value * unitS).toArray();
     BinTimes stored = BinTimes.of(file, timesS, row -> "line " + lines.line(row), StrictMath.pow(10, -lines.decimals()) * unitS, log);
-    BinTimes bins = options.binWidthS().map(given -> stored.withWidth(given, times.length, header.get(time), log)).orElse(stored);
+    BinTimes bins = stored.withWidth(options, times.length, header.get(time), log);
     if (Meaning.BIN_TIME.fits(header.get(time)) && !Meaning.SPIKE_TIME.fits(header.get(time))) {
       bins = bins.beginnings(header.get(time), log);
     } else if (bins.areOffsetByHalfABin() && options.trials().clockOffset().isEmpty()) {
@@ -184,8 +184,8 @@ public final class WideRows {
               + "--clock-offset",
           "--clock-offset", List.of("-" + AttributeTable.cell(Math.rint(bins.binWidthS() * 5e5) / 1e3) + "ms", "0s"));
     }
-    return new BinnedTable(file.getFileName().toString(), new long[] {lines.size(), units.rows()}, values)
-        .recording(units, Trials.none(), bins.segments(), known.withBin(bins.binWidthS()).withAxes("time,unit"), log);
+    BinnedTable activity = new BinnedTable(file.getFileName().toString(), new long[] {lines.size(), units.rows()}, values);
+    return BinLayout.of(activity, units, Trials.none(), Optional.of(bins), known.withAxes("time,unit"));
   }
 
   /** The columns that could name the unit of each line. There may also be a single unit. */

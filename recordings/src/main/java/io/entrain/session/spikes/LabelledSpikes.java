@@ -7,14 +7,11 @@ import io.entrain.files.SafeText;
 import io.entrain.linalg.Vectors;
 import io.entrain.session.KeyColumns;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
-import io.entrain.session.RecordingBlocks;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.ReadingLog;
-import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -94,7 +91,7 @@ public record LabelledSpikes(
         log.use(group + column.name(), isPart ? Role.SPIKE_UNITS : Role.UNIT_COLUMN);
       }
     }
-    return units;
+    return AreaColumn.added(units);
   }
 
   /** Returns the trials with the columns that describe them. */
@@ -113,55 +110,15 @@ public record LabelledSpikes(
     return table;
   }
 
-  /**
-   * Creates the recording if a trial needs more than a number to name it, or if the same units were recorded on several clocks.
-   *
-   * @param trials the table of trials, without rows if there is none
-   * @return empty if neither is the case
-   */
-  public Optional<Recording> withCompositeIds(SpikeIds ids, UnitLabels labels, Trials trials, ReadingOptions options, ReadingLog log) {
-    Optional<Recording> recording = Optional.empty();
-    List<SpikeLabels> parts = ids.trialParts();
-    boolean numbered = parts.equals(trial.stream().toList())
-        && trial.stream().flatMap(column -> column.values().stream()).noneMatch(value -> Double.isNaN(Condition.number(value)));
-    if (!numbered) {
-      Trials ordered = trials.describing(trials.count());
-      Optional<int[]> rows = CompositeKey.rowsIn(ordered.table(), parts);
-      TrialNames names = rows.map(found -> new TrialNames(found, ordered.table())).orElseGet(() -> CompositeKey.trials(parts));
-      Trials described = rows.isPresent() ? ordered.withTable(describe(names, log)) : Trials.of(describe(names, log), options.trialUnit());
-      Recording read =
-          new SpikesOfTrials(timesS, labels.unitOfSpike(), names.trialOfSpike()).recording(labels.units(), described, false, log);
-      recording = Optional.of(rows.isEmpty() && trials.count() > 0 ? read.with(trials) : read);
-      log.markTrialsJoined();
-    }
-    boolean oneClock = recording.map(Recording::hasOneClock).orElseGet(() -> trial.isEmpty() || isOnClockOf(trials));
-    return oneClock && !ids.clockParts().stream().allMatch(column -> combine(ids.unitParts()).determines(column))
-        ? Optional.of(blocks(ids.clockParts(), labels, trials, log))
-        : recording;
+  /** Whether the trials have names that are no numbers. */
+  boolean hasNamedTrials() {
+    return trial.stream().flatMap(column -> column.values().stream()).anyMatch(value -> Double.isNaN(Condition.number(value)));
   }
 
   /** Whether the times count from the beginning of the session, although the spikes name their trials. */
-  public boolean isOnClockOf(Trials trials) {
+  boolean isOnClockOf(Trials trials) {
     double[] startsS = trials.event(Trials.START);
     double lastS = Arrays.stream(startsS).filter(Double::isFinite).max().orElse(0);
     return lastS > 0 && Arrays.stream(timesS).anyMatch(time -> time > lastS);
-  }
-
-  private Recording blocks(List<SpikeLabels> clocks, UnitLabels labels, Trials trials, ReadingLog log) {
-    int[] firstTrials = CompositeKey.rowsIn(trials.table(), clocks).orElseThrow();
-    List<List<String>> keys = trials.table().keys(CompositeKey.columnsIn(trials.table(), clocks));
-    List<Recording> blocks = new ArrayList<>();
-    List<String> names = new ArrayList<>();
-    for (int first : Arrays.stream(firstTrials).distinct().sorted().toArray()) {
-      int[] units =
-          IntStream.range(0, timesS.length).map(spike -> firstTrials[spike] == first ? labels.unitOfSpike()[spike] : -1).toArray();
-      int[] rows = IntStream.range(0, keys.size()).filter(row -> keys.get(row).equals(keys.get(first))).toArray();
-      blocks.add(SpikesOfUnits.group(timesS, units, labels.units(), trials.select(rows), log));
-      names.add(String.join("-", keys.get(first)));
-    }
-    clocks.forEach(column -> log.use(group + column.name(), Role.SPIKE_TRIALS));
-    log.note("the values of " + String.join(" and ", SpikeIds.names(clocks)) + " are blocks of the same units, each with its own clock");
-    log.markTrialsJoined();
-    return RecordingBlocks.join(blocks, names);
   }
 }

@@ -27,6 +27,6 @@ public record Sorting(double samplingHz, String[] ids, double[] samples, int[] u
       return SpikesOfUnits.group(times, unitOfSpike, units, Trials.none(), log);
     }
     log.note("the sorting has " + segments + " segments; each is a trial");
-    return new SpikesOfTrials(times, unitOfSpike, segmentOfSpike).recording(units, new Trials(AttributeTable.ofRows(segments)), false, log);
+    return SpikeLayout.ofTrials(times, unitOfSpike, units, new Trials(AttributeTable.ofRows(segments)), segmentOfSpike).read(log);
   }
 }

@@ -67,7 +67,7 @@ public final class SpikeIds {
         : concat(sessionParts, spikes.trialParts(given));
     clockParts = given.session().isEmpty() ? findClockParts(trials) : sessionParts;
     unitParts = new ArrayList<>(spikes.unitParts(given));
-    sessionParts.stream().filter(this::divides).forEach(this::addToUnit);
+    sessionParts.stream().filter(this::dividesUnits).forEach(this::addToUnit);
     if (given.unit().isEmpty()) {
       findUnitParts();
     }
@@ -156,7 +156,7 @@ public final class SpikeIds {
     return trials.determines(column) && !groups.determines(column) && !isTooFine(trials);
   }
 
-  private boolean divides(SpikeLabels column) {
+  boolean dividesUnits(SpikeLabels column) {
     return !spikes.combine(unitParts).determines(column);
   }
 
@@ -172,11 +172,11 @@ public final class SpikeIds {
   private void findUnitParts() {
     List<SpikeLabels> varying = spikes.columns().stream().filter(others::contains).toList();
     varying.stream().filter(column -> isCalledSession(column) && (restarts(column) || trialParts.isEmpty() && !labelsPeriods(column)))
-        .filter(this::divides).forEach(this::addToUnit);
-    varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name())).filter(this::divides)
+        .filter(this::dividesUnits).forEach(this::addToUnit);
+    varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name())).filter(this::dividesUnits)
         .forEach(this::addToUnit);
     varying.stream().filter(column -> spikes.areArrays() && SORT_CODES.matcher(column.name() + "," + spikes.unit().name()).matches())
-        .filter(this::divides).forEach(this::addToUnit);
+        .filter(this::dividesUnits).forEach(this::addToUnit);
   }
 
   /** Whether a column that varies within units could tell different neurons apart. */
@@ -230,7 +230,7 @@ public final class SpikeIds {
    */
   void requireStatedUnits() {
     List<SpikeLabels> open = spikes.columns().stream().filter(column -> given.unit().isEmpty() && others.contains(column))
-        .filter(column -> divides(column) && mayNumberUnits(column)).toList();
+        .filter(column -> dividesUnits(column) && mayNumberUnits(column)).toList();
     if (open.isEmpty()) {
       return;
     }

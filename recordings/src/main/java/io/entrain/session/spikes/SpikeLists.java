@@ -1,12 +1,17 @@
 package io.entrain.session.spikes;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.session.Trials;
 import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.Question;
-import java.util.ArrayList;
+import io.entrain.session.reading.ReadingLog;
+import io.entrain.session.reading.ReadingOptions;
+import io.entrain.session.storage.NumberGrid;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -30,36 +35,25 @@ public record SpikeLists(int units, int trials, List<double[]> vectors) {
    *
    * @param axes order of the axes that the user gives, such as {@code time,unit}
    */
-  public static Optional<SpikeLists> ofPadded(long[] shape, double[] values, Optional<String> axes) {
-    if (shape.length != 2 || Arrays.stream(values).allMatch(value -> value > 0)) {
+  public static Optional<SpikeLists> ofPadded(NumberGrid matrix, Optional<String> axes) {
+    if (matrix.shape().length != 2 || Arrays.stream(matrix.values()).allMatch(value -> value > 0)) {
       return Optional.empty();
     }
-    Optional<List<double[]>> rows = trains((int) shape[0], (int) shape[1], (int) shape[1], 1, values);
-    Optional<List<double[]>> columns = trains((int) shape[1], (int) shape[0], 1, (int) shape[1], values);
+    Optional<SpikeLists> rows = ofColumns(matrix.transposed());
+    Optional<SpikeLists> columns = ofColumns(matrix);
     if (rows.isPresent() && columns.isPresent() && axes.isEmpty()) {
       throw Question.refusal(
-          "spike times are a matrix of " + shape[0] + " x " + shape[1] + "; say with --axes what its rows are", "--axes",
+          "spike times are a matrix of " + matrix.rows() + " x " + matrix.columns() + "; say with --axes what its rows are", "--axes",
           List.of("unit,time", "time,unit"));
     }
-    boolean units = axes.map(given -> Axes.of(given).position(Axes.TIME) != 0).orElse(rows.isPresent());
-    return (units ? rows : columns).map(vectors -> new SpikeLists(vectors.size(), 1, vectors));
+    return axes.map(given -> Axes.of(given).position(Axes.TIME) != 0).orElse(rows.isPresent()) ? rows : columns;
   }
 
-  /** The spikes of each unit; empty if one of them has other values. */
-  private static Optional<List<double[]>> trains(int units, int length, int unitStride, int stride, double[] values) {
-    List<double[]> trains = new ArrayList<>();
-    for (int unit = 0; unit < units; unit++) {
-      double[] train = new double[length];
-      for (int i = 0; i < length; i++) {
-        train[i] = values[unit * unitStride + i * stride];
-      }
-      Optional<double[]> times = withoutPadding(train);
-      if (times.isEmpty()) {
-        return Optional.empty();
-      }
-      trains.add(times.get());
-    }
-    return Optional.of(trains);
+  /** The spikes in each column; empty if one of them has other values. */
+  private static Optional<SpikeLists> ofColumns(NumberGrid matrix) {
+    List<double[]> trains = IntStream.range(0, matrix.columns()).mapToObj(column -> withoutPadding(matrix.column(column)))
+        .takeWhile(Optional::isPresent).map(Optional::orElseThrow).toList();
+    return Optional.of(new SpikeLists(trains.size(), 1, trains)).filter(_ -> trains.size() == matrix.columns());
   }
 
   /** The times before the padding; empty if they do not ascend, or if most are equal, as the counts of a unit are. */
@@ -88,40 +82,31 @@ public record SpikeLists(int units, int trials, List<double[]> vectors) {
 
   /** All times, unit by unit. */
   public double[] times() {
-    double[] times = new double[offsets()[units]];
-    int at = 0;
-    for (double[] vector : vectors) {
-      System.arraycopy(vector, 0, times, at, vector.length);
-      at += vector.length;
-    }
-    return times;
-  }
-
-  /** Where the spikes of each unit begin in {@link #times}; one more than units. */
-  public int[] offsets() {
-    int[] offsets = new int[units + 1];
-    for (int unit = 0; unit < units; unit++) {
-      int spikes = vectors.subList(unit * trials, (unit + 1) * trials).stream().mapToInt(vector -> vector.length).sum();
-      offsets[unit + 1] = Math.addExact(offsets[unit], spikes);
-    }
-    return offsets;
+    return vectors.stream().flatMapToDouble(Arrays::stream).toArray();
   }
 
   public int[] unitOfSpike() {
-    return ofSpikes(true);
+    return ofSpikes(vector -> vector / trials);
   }
 
   public int[] trialOfSpike() {
-    return ofSpikes(false);
+    return ofSpikes(vector -> vector % trials);
   }
 
-  private int[] ofSpikes(boolean unit) {
-    int[] indices = new int[offsets()[units]];
+  private int[] ofSpikes(IntUnaryOperator ofVector) {
+    int[] indices = new int[Math.toIntExact(vectors.stream().mapToLong(vector -> vector.length).sum())];
     int at = 0;
-    for (int i = 0; i < vectors.size(); i++) {
-      Arrays.fill(indices, at, at + vectors.get(i).length, unit ? i / trials : i % trials);
-      at += vectors.get(i).length;
+    for (int vector = 0; vector < vectors.size(); vector++) {
+      Arrays.fill(indices, at, at + vectors.get(vector).length, ofVector.applyAsInt(vector));
+      at += vectors.get(vector).length;
     }
     return indices;
+  }
+
+  /** The meaning of vectors that a file describes only by the ids of their units. */
+  public SpikeLayout layout(List<String> ids, ReadingOptions options, ReadingLog log) {
+    double[] times = times();
+    options.toSeconds(times, log);
+    return SpikeLayout.ofSession(times, unitOfSpike(), AttributeTable.ofRows(units).with("id", ids.toArray(String[]::new)), Trials.none());
   }
 }

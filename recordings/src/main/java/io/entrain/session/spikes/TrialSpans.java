@@ -27,6 +27,18 @@ public record TrialSpans(double[] firstS, double[] lastS) {
     return IntStream.range(1, beginningsS.length).allMatch(trial -> beginningsS[trial] > endsS[trial - 1]);
   }
 
+  /** Whether the rows of each trial come after those of the trials before it. */
+  boolean followEachOther() {
+    double latestS = Double.NEGATIVE_INFINITY;
+    for (int trial = 0; trial < firstS.length; trial++) {
+      if (firstS[trial] < latestS) {
+        return false;
+      }
+      latestS = Math.max(latestS, lastS[trial]);
+    }
+    return true;
+  }
+
   public double earliestS() {
     return Arrays.stream(firstS).min().orElse(Double.NaN);
   }

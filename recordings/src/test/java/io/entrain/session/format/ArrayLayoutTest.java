@@ -2,6 +2,7 @@ package io.entrain.session.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
@@ -10,7 +11,10 @@ import io.entrain.session.BinnedRecording;
 import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
+import io.entrain.session.Trials;
 import io.entrain.session.reading.Identifiers;
+import io.entrain.session.reading.Question;
+import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,6 +179,52 @@ class ArrayLayoutTest {
     double[] rows = IntStream.range(0, 40).mapToDouble(i -> i % 2 == 0 ? i / 2 * 0.25 : i / 2 % 2).toArray();
     options = options.withIds(Identifiers.NONE.withUnit(List.of("2")));
     assertThat(with("cluster", grid(20, 2, rows)).spikes()).startsWith("0 0.0 0.5 1.0").contains("; 1 0.25 0.75");
+  }
+
+  @Test
+  void shouldReadTwoColumnsThatAreCalledSpikesInAnyOrderOfRows() throws IOException {
+    assertThat(with("spikes", grid(4, 2, 7, 3.5, 7, 4, 1, 0.25, 1, 8)).spikes()).isEqualTo("1 0.25 8.0; 7 3.5 4.0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"data, 0.5, 2", "spikes, 1, 1 2", "spike_times, 1, 1 2"})
+  void shouldAskAboutTwoColumnsUnlessTheirNameAndTheirFractionsLeaveOneReading(String name, double step, String columns) {
+    with(name, grid(40, 2, IntStream.range(0, 80).mapToDouble(i -> i % 2 == 0 ? 3 + i / 2 * step : 1 + i / 2 % 3).toArray()));
+    List<Answer> answers = Question.in(catchThrowable(this::read)).orElseThrow().answers();
+    assertThat(answers.stream().flatMap(answer -> Stream.ofNullable(answer.options().get("--unit-id"))))
+        .containsExactly(columns.split(" "));
+  }
+
+  @Test
+  void shouldReadTwoColumnsAsBinsIfAnOptionSaysSoAlthoughOneAscends() throws IOException {
+    options = options.withBin(1).withAxes("time,unit");
+    with("rates", grid(40, 2, IntStream.range(0, 80).mapToDouble(i -> i % 2 == 0 ? i * 0.25 : 3).toArray()));
+    assertThat(((BinnedRecording) read()).counts()).hasSize(80).startsWith(0, 3, 0.5f, 3);
+  }
+
+  @Test
+  void shouldReadTwoColumnsForEachTrial() throws IOException {
+    Recording recording = with("spikes", List.of(grid(2, 2, 0.5, 1, 0.75, 2), grid(0, 0), grid(3, 2, 0.25, 2, 0.5, 2, 0.6, 1))).read();
+    double[] counts = new double[1];
+    recording.count(2, 1, recording.trials().event(Trials.START)[2], 1, counts);
+    assertThat(recording.trials().count()).isEqualTo(3);
+    assertThat(counts).containsExactly(2);
+  }
+
+  @Test
+  void shouldLeaveOutTheSpikesBetweenTrialsInArraysAsInTables() throws IOException {
+    with("spike_times", new double[] {0.1, 0.9, 5, 6, 0.2, 0.8}).with("spike_clusters", new double[] {1, 1, 1, 1, 1, 1})
+        .with("spike_trials", new double[] {1, 1, -1, -1, 2, 2});
+    assertThat(((SpikeRecording) read()).times()).hasSize(4);
+  }
+
+  @Test
+  void shouldAskWhatAChosenArrayIsThatDoesNotAscend() throws IOException {
+    options = options.withDataset("other");
+    with("spike_times", TIMES).with("spike_clusters", UNITS).with("other", new double[] {1, 2, 3, 4, 5, 6, 7});
+    assertThat(spikes()).startsWith("1 3.0 7.0");
+    with("other", new double[] {1, 0, 2, 0, 0, 1, 0});
+    assertThatThrownBy(this::read).hasMessageContaining("other does not ascend").hasMessageContaining("--values");
   }
 
   @Test

@@ -8,25 +8,18 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
-import io.entrain.session.Recording;
-import io.entrain.session.Trials;
 import io.entrain.session.bins.LongTable;
-import io.entrain.session.reading.AreaColumn;
+import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.Numbering;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
-import io.entrain.session.reading.Role;
-import io.entrain.session.spikes.BetweenTrials;
-import io.entrain.session.spikes.CompositeKey;
 import io.entrain.session.spikes.LabelledSpikes;
-import io.entrain.session.spikes.SpikeIds;
 import io.entrain.session.spikes.SpikeLabels;
-import io.entrain.session.spikes.SpikesOfTrials;
-import io.entrain.session.spikes.SpikesOfUnits;
-import io.entrain.session.spikes.TrialNames;
-import io.entrain.session.spikes.UnitLabels;
+import io.entrain.session.spikes.SpikeRows;
+import io.entrain.session.storage.Descriptions;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,8 +32,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Reads a table with a time and a unit in each row. {@link LongTable} decides whether the rows are spikes or bins. */
-public final class SpikeRows {
+/** A table with a time and a unit in each row. {@link LongTable} decides whether the rows are spikes or bins. */
+public final class LongRows {
   private static final int MIN_CAPACITY = 1 << 12;
 
   private final Path file;
@@ -58,7 +51,7 @@ public final class SpikeRows {
   private Optional<Row> firstNamedTrial = Optional.empty();
 
   /** {@code time}, {@code unit}: the columns with the time and the unit of each row. Without the latter, there is one unit. */
-  public SpikeRows(Path file, CsvRows table, int time, Optional<Integer> unit, ReadingOptions options) {
+  public LongRows(Path file, CsvRows table, int time, Optional<Integer> unit, ReadingOptions options) {
     this.file = file;
     this.table = table;
     this.time = time;
@@ -77,7 +70,7 @@ public final class SpikeRows {
   }
 
   /** {@code reopen}: opens the table again, for a column of numbers that is too large to keep unasked. */
-  public Recording read(Supplier<TableReader> reopen, ReadingLog log) {
+  public Layout layout(Supplier<TableReader> reopen, ReadingLog log) throws IOException {
     int unitColumn = unit.orElse(-1);
     table.rows().forEachRemaining(row -> add(row, unitColumn));
     if (count == 0) {
@@ -93,13 +86,13 @@ public final class SpikeRows {
     LabelledSpikes rows = new LabelledSpikes(times, columns, unit.map(all::get).orElseGet(units::build), trial.map(all::get), "", false);
     Map<String, IntToDoubleFunction> numbers = new HashMap<>();
     Function<String, IntToDoubleFunction> reader = name -> numbers(all.get(header.indexOf(name)), header.indexOf(name), reopen);
-    Optional<Recording> bins =
-        new LongTable(file, rows, header.get(time), continuous, name -> numbers.computeIfAbsent(name, reader)).readBins(options, log);
-    Recording recording = bins.orElseGet(() -> spikes(rows, log));
+    Optional<Layout> bins =
+        new LongTable(file, rows, header.get(time), continuous, name -> numbers.computeIfAbsent(name, reader)).bins(options, log);
+    Layout layout = bins.isPresent() ? bins.get() : spikes(rows, log);
     log.ignore(header.stream().filter(CsvRows.UNNAMED::equals).toList(), "it has no name");
     String reason = "it differs between the " + (bins.isPresent() ? "bins" : "spikes") + " of a unit";
     header.stream().filter(name -> !log.knows(name)).forEach(name -> log.leaveOut(name, reason));
-    return recording;
+    return layout;
   }
 
   /** The numbers of a column. The table is read again if they were not kept, or to find the line of a text among them. */
@@ -127,56 +120,15 @@ public final class SpikeRows {
     return 2 * IntStream.range(1, column.spikes()).filter(row -> column.code(row) == column.code(row - 1) + 1).count() > column.spikes();
   }
 
-  private Recording spikes(LabelledSpikes rows, ReadingLog log) {
+  private Layout spikes(LabelledSpikes rows, ReadingLog log) throws IOException {
     if (Meaning.BIN.fits(header.get(time)) && options.samplingHz().isEmpty() && Arrays.stream(times).allMatch(each -> each % 1 == 0)) {
       throw Question.refusal(
           "--sampling-rate: must be given, such as 30, because each row is a spike, and " + header.get(time) + " only numbers its time",
           List.of(Answer.open("--sampling-rate", "HZ", count + " spikes")));
     }
     options.toSeconds(times, log);
-    Trials separate = options.trials().separate().orElseGet(Trials::none);
-    Optional<BetweenTrials> between = BetweenTrials.of(rows);
-    if (between.isEmpty() || !between.get().areOnSessionClock(separate)) {
-      return recording(between.map(found -> found.leftOut(log)).orElse(rows), options, log);
-    }
-    Recording recording = recording(between.get().withoutTrials(), options.withIds(options.ids().withTrial(List.of())), log);
-    log.use(between.get().trial().name(), Role.SPIKE_TRIALS);
-    if (separate.count() > 0) {
-      return recording;
-    }
-    LabelledSpikes inTrials = between.get().inTrials();
-    Trials described = Trials.of(inTrials.describe(CompositeKey.trials(inTrials.trialParts(options.ids())), log), options.trialUnit());
-    return described.table().has(options.ids().alignment()) ? recording.with(described) : recording;
-  }
-
-  private static Recording recording(LabelledSpikes spikes, ReadingOptions options, ReadingLog log) {
-    Trials separate = options.trials().separate().orElseGet(Trials::none);
-    SpikeIds ids = new SpikeIds(spikes, separate, options.ids());
-    UnitLabels named = spikes.units(ids, options.ids(), log);
-    UnitLabels labels = new UnitLabels(named.unitOfSpike(), AreaColumn.added(spikes.describe(named, ids, log)));
-    Optional<Recording> composite = spikes.withCompositeIds(ids, labels, separate, options, log);
-    if (composite.isPresent()) {
-      return composite.get();
-    }
-    Trials trials = Trials.none();
-    if (spikes.trial().isPresent() && (ids.clockParts().isEmpty() || !spikes.isOnClockOf(separate))) {
-      SpikeLabels numbers = spikes.trial().get();
-      TrialNames names = TrialNames.of(
-          numbers.name(), numbers.numbers(), AttributeTable.ofRows(0), new Numbering(options.firstNumber(), false),
-          options.trials().numbers());
-      Trials described = Trials.of(spikes.describe(names, log), options.trialUnit());
-      SpikesOfTrials byTrial = new SpikesOfTrials(spikes.timesS(), labels.unitOfSpike(), names.trialOfSpike());
-      if (!byTrial.followEachOther()) {
-        return byTrial.recording(labels.units(), separate.count() > 0 ? withoutTimes(described) : described, false, log);
-      }
-      trials = described.table().has(options.ids().alignment()) ? described : trials;
-    }
-    return SpikesOfUnits.group(spikes.timesS(), labels.unitOfSpike(), labels.units(), trials, log);
-  }
-
-  /** The times of a separate table of trials have priority. */
-  private static Trials withoutTimes(Trials trials) {
-    return trials.withTable(trials.table().without(Trials.START).without(Trials.STOP));
+    Descriptions none = new Descriptions(List.of(), "", options.trialUnit(), log);
+    return new SpikeRows(none, new Numbering(options.firstNumber(), false), options, log).layout(rows);
   }
 
   private void add(Row row, int unitColumn) {

@@ -2,9 +2,8 @@ package io.entrain.session.arrays;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
-import io.entrain.session.Recording;
-import io.entrain.session.Segments;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.BinLayout;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.bins.ImagingTraces;
 import io.entrain.session.bins.StatedValues;
@@ -18,6 +17,7 @@ import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.reading.Role;
+import io.entrain.session.storage.Descriptions;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
 import io.entrain.session.storage.NumberGrid;
@@ -33,13 +33,28 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads an array of binned activity, or a list of them, with what its file says of its axes, times, values, units and trials. */
-record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options, ReadingLog log) {
+/**
+ * Settles the axes, times, values, units and trials of an array of binned activity, or of a list of them.
+ *
+ * @param arrays all of the file
+ */
+record ArrayBins(
+    NamedArray array, List<NamedArray> arrays, Descriptions descriptions, Optional<PynappleFile> pynapple, ReadingOptions options,
+    ReadingLog log) {
   private static final Set<String> HERTZ = Set.of("hz", "spikes/s", "1/s", "sp/s");
   private static final Set<String> SPIKES = Set.of("spikes", "spike", "counts", "count", "spikes/bin");
+  private static final AttributeTable NO_FIELDS = AttributeTable.ofRows(0);
 
-  /** Reads a list with a matrix for each trial, or for each unit. Other arrays of the same structure describe these. */
-  Recording ofMatrices(List<NumberGrid> matrices) throws IOException {
+  /** {@code tables}: the array itself, or the elements of the list. */
+  BinLayout of(List<NumberGrid> tables) throws IOException {
+    if (!array.is(Form.LIST)) {
+      return ofTable(tables.getFirst().values());
+    }
+    return tables.stream().anyMatch(table -> table.shape().length == 3) ? ofConditions(tables) : ofMatrices(tables);
+  }
+
+  /** A list with a matrix for each trial, or for each unit. Other arrays of the same structure describe these. */
+  private BinLayout ofMatrices(List<NumberGrid> matrices) throws IOException {
     if (matrices.stream().anyMatch(matrix -> matrix.values().length == 0 || matrix.shape().length != 2)) {
       throw new ConfigException(
           array.name() + " has trials without activity, or with other dimensions; each must have a matrix of units and times");
@@ -56,12 +71,12 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     Predicate<Axes> explainsSizes =
         axes -> sameRows && sameColumns || axes.position(axes.position(Axes.TRIAL) == 0 ? Axes.TIME : Axes.TRIAL) == (sameRows ? 2 : 1);
     boolean ofGpfa = array.last().equals("spikes") && array.file().names().contains(array.group() + "trialId");
-    ReadingOptions given = options.axes().map(BinnedLayout::withAxisOfList).map(options::withAxes).orElse(options);
+    ReadingOptions given = options.axes().map(ArrayBins::withAxisOfList).map(options::withAxes).orElse(options);
     AttributeTable named = descriptions.trials();
     Axes axes =
         new PossibleAxes(array.name(), shape, List.of("trial,unit,time", "trial,time,unit", "unit,trial,time", "unit,time,trial"))
             .keepNamed(array.file().dimensions(array.name()), given, log).keep(explainsSizes)
-            .keepLength(Axes.TRIAL, descriptions.countTrials(array, named, options))
+            .keepLength(Axes.TRIAL, descriptions.countTrials(named, options))
             .keepLength(Axes.UNIT, descriptions.rows(AxisNames.UNIT)).keep(each -> !ofGpfa || each.equals(Axes.of("trial,unit,time")))
             .settle(given.axes());
     if (!explainsSizes.test(axes)) {
@@ -70,11 +85,10 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     BinnedTable table = BinnedTable.stacked(array.name(), sameColumns ? matrices : matrices.stream().map(NumberGrid::transposed).toList());
     List<String> order = axes.order();
     boolean ofTrials = axes.position(Axes.TRIAL) == 0;
-    AttributeTable fields = descriptions.unnamed(array.group(), matrices.size(), ofTrials ? Role.TRIAL_COLUMN : Role.UNIT_COLUMN);
-    Recording recording = recording(
-        table, sameColumns ? axes : new Axes(List.of(order.get(0), order.get(2), order.get(1))),
+    AttributeTable fields = descriptions.fields(matrices.size(), ofTrials ? Role.TRIAL_COLUMN : Role.UNIT_COLUMN);
+    return layout(
+        table, sameColumns ? axes : new Axes(List.of(order.get(0), order.get(2), order.get(1))), ofTrials ? NO_FIELDS : fields,
         ofTrials ? Descriptions.joined(fields, named) : named, Optional.empty());
-    return ofTrials ? recording : recording.withUnits(AreaColumn.added(recording.units().with(fields.without("id"))));
   }
 
   /** The user may name only the axes of the matrices. The list then has the third one. */
@@ -83,13 +97,13 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     return order.size() != 2 ? given : (order.contains(Axes.UNIT) ? Axes.TRIAL : Axes.UNIT) + "," + given;
   }
 
-  /** Reads a list with an array of three axes for each condition. Other arrays of the same length describe the conditions. */
-  Recording ofConditions(List<NumberGrid> arrays) throws IOException {
-    if (arrays.stream().anyMatch(each -> each.shape().length > 3)) {
+  /** A list with an array of three axes for each condition. Other arrays of the same length describe the conditions. */
+  private BinLayout ofConditions(List<NumberGrid> tables) throws IOException {
+    if (tables.stream().anyMatch(each -> each.shape().length > 3)) {
       throw new ConfigException(
           array.name() + " has arrays with more than three axes; save one with trials, time and units for each condition");
     }
-    List<long[]> shapes = arrays.stream().filter(each -> each.values().length > 0).map(BinnedLayout::withThreeAxes).toList();
+    List<long[]> shapes = tables.stream().filter(each -> each.values().length > 0).map(ArrayBins::withThreeAxes).toList();
     Predicate<Axes> hasSameUnits = axes -> shapes.stream().mapToInt(shape -> axes.length(Axes.UNIT, shape)).distinct().count() == 1;
     AttributeTable named = descriptions.trials();
     int count = options.trials().separate().map(Trials::count).orElse(named.rows());
@@ -101,8 +115,8 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     }
     List<NumberGrid> trials = new ArrayList<>();
     IntStream.Builder conditionOfTrial = IntStream.builder();
-    for (int condition = 0; condition < arrays.size(); condition++) {
-      BinnedTable own = new BinnedTable(array.name(), withThreeAxes(arrays.get(condition)), arrays.get(condition).values());
+    for (int condition = 0; condition < tables.size(); condition++) {
+      BinnedTable own = new BinnedTable(array.name(), withThreeAxes(tables.get(condition)), tables.get(condition).values());
       for (int trial = 0; own.values().length > 0 && trial < axes.length(Axes.TRIAL, own.shape()); trial++) {
         trials.add(own.trial(axes, trial));
         conditionOfTrial.add(condition);
@@ -110,10 +124,10 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     }
     log.note(array.name() + " has an array for each condition; the column condition of the trials numbers them from 1");
     AttributeTable conditions =
-        AttributeTable.ofRows(arrays.size()).with("condition", IntStream.rangeClosed(1, arrays.size()).asDoubleStream().toArray())
-            .with(descriptions.unnamed(array.group(), arrays.size(), Role.TRIAL_COLUMN));
-    return recording(
-        BinnedTable.stacked(array.name(), trials), Axes.of("trial,time,unit"),
+        AttributeTable.ofRows(tables.size()).with("condition", IntStream.rangeClosed(1, tables.size()).asDoubleStream().toArray())
+            .with(descriptions.fields(tables.size(), Role.TRIAL_COLUMN));
+    return layout(
+        BinnedTable.stacked(array.name(), trials), Axes.of("trial,time,unit"), NO_FIELDS,
         Descriptions.joined(conditions.select(conditionOfTrial.build().toArray()), named), Optional.empty());
   }
 
@@ -124,8 +138,7 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     return shape;
   }
 
-  /** Reads an array with two or three axes. {@code arrays}: all of the file. */
-  Recording ofTable(double[] values, List<NamedArray> arrays) throws IOException {
+  private BinLayout ofTable(double[] values) throws IOException {
     if (options.values().isEmpty() && ImagingTraces.isFluorescence(array) && unit().filter(HERTZ::contains).isEmpty()) {
       throw ImagingTraces.refusal(array.name());
     }
@@ -141,9 +154,9 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
       stored.ifPresent(time -> log.leaveOut(time.array().name(), "it does not have a time for each of the " + bins + " bins"));
     }
     try {
-      return recording(new BinnedTable(array.name(), array.shape(), values), axes, trials, times);
+      return layout(new BinnedTable(array.name(), array.shape(), values), axes, NO_FIELDS, trials, times);
     } catch (ConfigException e) {
-      throw times.isEmpty() && options.binWidthS().isEmpty() && options.samplingHz().isEmpty() ? withStoredWidth(e, arrays) : e;
+      throw times.isEmpty() && options.binLengthS().isEmpty() ? withStoredWidth(e) : e;
     }
   }
 
@@ -165,13 +178,13 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     DoubleSummaryStatistics eventsS = Stream.of(options.ids().alignment(), Trials.START).filter(trials.table()::has).limit(1)
         .flatMapToDouble(column -> Arrays.stream(trials.event(column))).filter(Double::isFinite).summaryStatistics();
     double durationS =
-        options.binWidthS().or(() -> options.samplingHz().map(hz -> 1 / hz)).map(widthS -> bins * widthS).orElse(storedSpanS);
+        options.binLengthS().map(widthS -> bins * widthS).orElse(storedSpanS);
     boolean tooShort = 2 * durationS < eventsS.getMax() - eventsS.getMin() && !(storedSpanS > durationS);
     return eventsS.getCount() > 0 && !tooShort;
   }
 
   /** Names a scalar such as {@code bin_size}. It is not used unasked: it has no unit, and may be the width of another analysis. */
-  private ConfigException withStoredWidth(ConfigException refusal, List<NamedArray> arrays) throws IOException {
+  private ConfigException withStoredWidth(ConfigException refusal) throws IOException {
     for (NamedArray other : arrays) {
       if (other.is(Form.NUMBERS) && other.length() == 1 && other.last().matches("(?i)bin_?(size|width).*")) {
         return new ConfigException(
@@ -183,16 +196,17 @@ record BinnedLayout(NamedArray array, Descriptions descriptions, Optional<Pynapp
     return refusal;
   }
 
-  private Recording recording(BinnedTable table, Axes axes, AttributeTable trials, Optional<BinTimes> times) throws IOException {
-    AttributeTable described = AreaColumn.added(descriptions.units(axes.length(Axes.UNIT, table.shape()), false));
+  /** {@code fields}: of a structure with an element for each unit. */
+  private BinLayout layout(BinnedTable table, Axes axes, AttributeTable fields, AttributeTable trials, Optional<BinTimes> times)
+      throws IOException {
+    AttributeTable described =
+        AreaColumn.added(descriptions.units(axes.length(Axes.UNIT, table.shape()), false).with(fields.without("id")));
     AttributeTable units = pynapple.isPresent() ? pynapple.get().named(described, log) : described;
     ReadingOptions known = withValues(table.values()).withAxes(axes.toString());
     if (times.isEmpty() && known.values().equals(Optional.of(Values.DECONVOLVED))) {
       known.binWidthS().ifPresent(frameS -> requireExactFrames(frameS, axes.length(Axes.TIME, table.shape())));
     }
-    return table.recording(
-        units, Trials.of(trials, options.trialUnit()), times.map(BinTimes::segments).orElse(Segments.from(0)),
-        times.map(found -> known.withBin(found.binWidthS())).orElse(known), log);
+    return BinLayout.of(table, units, Trials.of(trials, options.trialUnit()), times, known);
   }
 
   /** Frames of 33 ms are probably those of 30 Hz, and the difference adds up. */

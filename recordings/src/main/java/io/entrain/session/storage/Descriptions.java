@@ -1,4 +1,4 @@
-package io.entrain.session.arrays;
+package io.entrain.session.storage;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
@@ -6,30 +6,35 @@ import io.entrain.files.DataFileException;
 import io.entrain.session.Meaning;
 import io.entrain.session.Spelling;
 import io.entrain.session.Trials;
+import io.entrain.session.reading.AreaColumn;
 import io.entrain.session.reading.AttributeJoin;
+import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.reading.Role;
-import io.entrain.session.storage.AxisOrder;
-import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
-import io.entrain.session.storage.TimeScale;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The arrays of a file that describe its units or trials, such as {@code units/area}, {@code unitArea} and {@code trial_start_time}. Those
- * without such a name describe what they have a value for.
+ * without such a name are fields, and describe what they have a value for.
+ *
+ * @param arrays those that describe the session, or something else
+ * @param home the group of the activity, with a slash at its end
+ * @param secondsPerUnit unit of the times in the tables, s
  */
-public final class Descriptions {
+public record Descriptions(List<NamedArray> arrays, String home, double secondsPerUnit, ReadingLog log) {
   /** What is described, at the beginning of a name; a capital letter after it begins the name of the column. */
   private static final String SUBJECT =
       "^[^\\p{L}]*(?i:unit|cluster|neuron|cell|trial)(?:s(?!\\p{Ll})|S(?!\\p{L}))?[^\\p{L}\\p{N}]*";
@@ -37,20 +42,11 @@ public final class Descriptions {
   /** Highest number of units or trials. */
   private static final int MAX_ROWS = 1_000_000;
 
-  private final List<NamedArray> arrays;
-  private final double secondsPerUnit;
-  private final ReadingLog log;
-  /** The array of each column, by "unit" or "trial" and the name of the column. */
-  private final Map<String, String> sources = new LinkedHashMap<>();
+  /** The cells of a column, and the name of their array. */
+  private record Column(String source, String[] cells) {}
 
-  /**
-   * @param arrays those that describe the session, or something else
-   * @param secondsPerUnit unit of the times in the tables, s
-   */
-  public Descriptions(List<NamedArray> arrays, double secondsPerUnit, ReadingLog log) {
-    this.arrays = arrays;
-    this.secondsPerUnit = secondsPerUnit;
-    this.log = log;
+  public Descriptions without(Predicate<NamedArray> unrelated) {
+    return new Descriptions(arrays.stream().filter(unrelated.negate()).toList(), home, secondsPerUnit, log);
   }
 
   /** Whether the name of an array says that it describes units, or trials. */
@@ -76,7 +72,7 @@ public final class Descriptions {
   }
 
   /** The highest number of values that an array has for units, or for trials; 0 if there is none. */
-  int rows(Set<String> subject) {
+  public int rows(Set<String> subject) {
     return arrays.stream()
         .filter(array -> !log.knows(array.name()) && isOf(array, subject) && (array.isVector() || array.is(Form.LIST)))
         .mapToInt(array -> (int) Math.min(MAX_ROWS, array.length())).max().orElse(0);
@@ -88,20 +84,20 @@ public final class Descriptions {
    *
    * @param named the trials that the file describes
    */
-  int countTrials(NamedArray activity, AttributeTable named, ReadingOptions options) {
+  public int countTrials(AttributeTable named, ReadingOptions options) {
     Predicate<String> isOfTrials =
         name -> options.ids().isCondition(name) || name.equals(options.ids().alignment()) || Meaning.BEGINNING_OF_TRIAL.fits(name);
-    return options.trials().separate().map(Trials::count).orElse(named.rows() > 0 ? named.rows() : fieldLength(activity, isOfTrials));
+    return options.trials().separate().map(Trials::count).orElse(named.rows() > 0 ? named.rows() : fieldLength(isOfTrials));
   }
 
   /** The length of an array with such a name beside the activity; 0 if there is none. */
-  int fieldLength(NamedArray activity, Predicate<String> isNamed) {
-    return arrays.stream().filter(array -> free(array) && array.group().equals(activity.group()) && isNamed.test(array.last()))
+  public int fieldLength(Predicate<String> isNamed) {
+    return arrays.stream().filter(array -> free(array) && array.group().equals(home) && isNamed.test(array.last()))
         .mapToInt(array -> (int) Math.min(MAX_ROWS, array.length())).findFirst().orElse(0);
   }
 
   /** The fields of a structure with the columns that are named as those of trials, if these have as many rows. */
-  static AttributeTable joined(AttributeTable fields, AttributeTable named) {
+  public static AttributeTable joined(AttributeTable fields, AttributeTable named) {
     return named.rows() == fields.rows() ? fields.with(named) : fields;
   }
 
@@ -112,28 +108,36 @@ public final class Descriptions {
    * @param named whether the attributes may name their units; there can then be another number of them
    * @throws ConfigException if all attributes describe another number of units
    */
-  AttributeTable units(int rows, boolean named) throws IOException {
-    Map<String, String[]> columns = columns(AxisNames.UNIT, "unit");
+  public AttributeTable units(int rows, boolean named) throws IOException {
+    Map<String, Column> columns = columns(AxisNames.UNIT, Axes.UNIT);
+    List<Integer> lengths = columns.values().stream().map(column -> column.cells.length).toList();
     Optional<String> key = named ? AttributeJoin.key(columns.keySet(), name -> cells(columns, name)) : Optional.empty();
-    int longest = columns.values().stream().mapToInt(cells -> cells.length).max().orElse(0);
-    boolean other = named && columns.values().stream().noneMatch(cells -> cells.length == rows);
-    int expected = key.map(name -> cells(columns, name).length).orElse(other && longest > 1 ? longest : rows);
-    if (longest > 1 && columns.values().stream().noneMatch(cells -> cells.length == expected)) {
+    int longest = lengths.stream().reduce(0, Math::max);
+    int expected = key.map(name -> cells(columns, name).length).orElse(named && !lengths.contains(rows) && longest > 1 ? longest : rows);
+    if (longest > 1 && !lengths.contains(expected)) {
       throw new ConfigException(
           "there are " + expected + " units, but attributes of " + longest + " (" + String.join(", ", columns.keySet())
               + "); an array units/id can say which unit each of them describes");
     }
-    return table("unit", columns, expected, Role.UNIT_COLUMN);
+    return table(Axes.UNIT, columns, expected, Role.UNIT_COLUMN);
+  }
+
+  /** Returns the units with the fields that have a value for each. Outside of a structure, there must not be as many trials. */
+  public AttributeTable withFields(AttributeTable units, boolean inStructure) throws IOException {
+    boolean ambiguous = !inStructure && arrays.stream().anyMatch(array -> isOf(array, AxisNames.TRIAL) && array.length() == units.rows());
+    return AreaColumn.added(ambiguous ? units : fields(units.rows(), Role.UNIT_COLUMN).without("id").with(units));
   }
 
   /** What the file says about trials. There are as many as have a beginning; without beginnings, as most of the attributes have. */
   public AttributeTable trials() throws IOException {
-    Map<String, String[]> columns = columns(AxisNames.TRIAL, "trial");
-    Optional<String> start = Meaning.BEGINNING_OF_TRIAL.in(columns.keySet());
-    Map<Integer, Integer> lengths = new LinkedHashMap<>();
-    columns.values().forEach(cells -> lengths.merge(cells.length, 1, Integer::sum));
-    int usual = lengths.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0);
-    return table("trial", columns, start.map(name -> cells(columns, name).length).orElse(usual), Role.TRIAL_COLUMN);
+    Map<String, Column> columns = columns(AxisNames.TRIAL, Axes.TRIAL);
+    int rows = Meaning.BEGINNING_OF_TRIAL.in(columns.keySet()).map(name -> cells(columns, name).length)
+        .orElseGet(() -> mostFrequent(columns.values().stream().map(column -> column.cells.length).toList()));
+    return table(Axes.TRIAL, columns, rows, Role.TRIAL_COLUMN);
+  }
+
+  private static int mostFrequent(List<Integer> lengths) {
+    return lengths.stream().distinct().max(Comparator.comparingInt(length -> Collections.frequency(lengths, length))).orElse(0);
   }
 
   /**
@@ -141,30 +145,28 @@ public final class Descriptions {
    *
    * @param units number of units, of which the others may say something
    */
-  AttributeTable unnamedTrials(int units) throws IOException {
+  public AttributeTable unnamedTrials(int units) throws IOException {
     Optional<NamedArray> start = arrays.stream()
         .filter(array -> free(array) && array.is(Form.NUMBERS) && array.isVector() && array.length() > 1 && array.length() != units)
         .filter(array -> Meaning.BEGINNING_OF_TRIAL.fits(array.last())).findFirst();
-    return start.isEmpty() ? AttributeTable.ofRows(0) : unnamed(start.get().group(), (int) start.get().length(), Role.TRIAL_COLUMN);
+    return start.isEmpty() ? AttributeTable.ofRows(0) : fields(start.get().group(), (int) start.get().length(), Role.TRIAL_COLUMN);
   }
 
   /** The trials of a file about nothing else: those that most of the arrays have a value for, if none has beginnings. */
   public AttributeTable onlyTrials() throws IOException {
     AttributeTable started = unnamedTrials(-1);
-    Map<Long, Integer> lengths = new LinkedHashMap<>();
-    arrays.stream().filter(array -> free(array) && array.isVector() && array.length() > 1)
-        .forEach(array -> lengths.merge(array.length(), 1, Integer::sum));
-    long usual = lengths.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey).orElse(0L);
-    Optional<NamedArray> first = arrays.stream().filter(array -> free(array) && array.isVector() && array.length() == usual).findFirst();
-    return started.rows() > 0 || first.isEmpty() ? started : unnamed(first.get().group(), (int) usual, Role.TRIAL_COLUMN);
+    List<NamedArray> vectors = arrays.stream().filter(array -> free(array) && array.isVector() && array.length() > 1).toList();
+    List<Integer> lengths = vectors.stream().map(array -> (int) array.length()).toList();
+    int usual = mostFrequent(lengths);
+    return started.rows() > 0 || usual == 0 ? started : fields(vectors.get(lengths.indexOf(usual)).group(), usual, Role.TRIAL_COLUMN);
   }
 
-  /**
-   * Columns of arrays whose names do not say what they describe, but that have a value for each row.
-   *
-   * @param group the group in which they are, with a slash at its end
-   */
-  AttributeTable unnamed(String group, int rows, Role role) throws IOException {
+  /** The fields beside the activity that have a value for each of so many rows. */
+  public AttributeTable fields(int rows, Role role) throws IOException {
+    return fields(home, rows, role);
+  }
+
+  private AttributeTable fields(String group, int rows, Role role) throws IOException {
     AttributeTable table = AttributeTable.ofRows(rows);
     for (NamedArray array : arrays) {
       if (free(array) && array.group().equals(group) && array.length() == rows && rows > 1 && (array.isVector() || array.is(Form.LIST))) {
@@ -183,12 +185,12 @@ public final class Descriptions {
     return !log.knows(array.name()) && !isOf(array, AxisNames.UNIT) && !isOf(array, AxisNames.TRIAL);
   }
 
-  private static String[] cells(Map<String, String[]> columns, String name) {
-    return columns.getOrDefault(name, new String[0]);
+  private static String[] cells(Map<String, Column> columns, String name) {
+    return Objects.requireNonNull(columns.get(name)).cells;
   }
 
-  private Map<String, String[]> columns(Set<String> subject, String kind) throws IOException {
-    Map<String, String[]> columns = new LinkedHashMap<>();
+  private Map<String, Column> columns(Set<String> subject, String kind) throws IOException {
+    Map<String, Column> columns = new LinkedHashMap<>();
     for (NamedArray array : arrays) {
       Optional<String> column = column(array, subject);
       if (column.isEmpty() || log.knows(array.name())) {
@@ -203,31 +205,26 @@ public final class Descriptions {
     return columns;
   }
 
-  private void addColumns(NamedArray array, String column, String kind, Map<String, String[]> columns) throws IOException {
+  private void addColumns(NamedArray array, String column, String kind, Map<String, Column> columns) throws IOException {
     long longest = Arrays.stream(array.shape()).max().orElse(1);
     if (array.length() > longest && array.is(Form.NUMBERS) && array.length() == 2 * longest && isInterval(array, column, kind)) {
-      double[] numbers = array.shape()[0] == longest ? array.numbers() : AxisOrder.reverse(array.numbers(), array.shape());
+      NumberGrid stored = new NumberGrid(array.shape(), array.numbers());
+      NumberGrid intervals = stored.rows() == longest ? stored : stored.transposed();
       for (int end = 0; end < 2; end++) {
-        int current = end;
-        String name = end == 0 ? Trials.START : Trials.STOP;
-        columns.put(
-            name,
-            IntStream.range(0, (int) longest).mapToObj(row -> AttributeTable.cell(numbers[2 * row + current])).toArray(String[]::new));
-        sources.put(kind + name, array.name());
+        String[] cells = Arrays.stream(intervals.column(end)).mapToObj(AttributeTable::cell).toArray(String[]::new);
+        columns.put(end == 0 ? Trials.START : Trials.STOP, new Column(array.name(), cells));
       }
     } else if (array.length() > longest) {
       log.leaveOut(array.name(), "it has several values for each " + kind);
     } else if (longest > MAX_ROWS) {
       log.leaveOut(array.name(), "it has " + longest + " values");
     } else {
-      String name = column.isEmpty() ? kind.equals("unit") ? "id" : "trial" : column;
-      columns.put(name, texts(array));
-      sources.put(kind + name, array.name());
+      columns.put(column.isEmpty() ? kind.equals(Axes.UNIT) ? "id" : kind : column, new Column(array.name(), texts(array)));
     }
   }
 
   private static boolean isInterval(NamedArray array, String column, String kind) {
-    return kind.equals("trial") && array.shape().length == 2 && (column.isEmpty() || Meaning.INTERVAL_OF_TRIAL.fits(column));
+    return kind.equals(Axes.TRIAL) && array.shape().length == 2 && (column.isEmpty() || Meaning.INTERVAL_OF_TRIAL.fits(column));
   }
 
   /** The values as texts. Times are converted if the file gives another unit for them than the table has. */
@@ -241,16 +238,15 @@ public final class Descriptions {
   }
 
   /** The columns with one value for each row; others are noted. */
-  private AttributeTable table(String kind, Map<String, String[]> columns, int rows, Role role) {
+  private AttributeTable table(String kind, Map<String, Column> columns, int rows, Role role) {
     AttributeTable table = AttributeTable.ofRows(rows);
-    for (Map.Entry<String, String[]> column : columns.entrySet()) {
-      int length = column.getValue().length;
-      String source = sources.getOrDefault(kind + column.getKey(), column.getKey());
-      if (length == rows) {
-        table = table.with(column.getKey(), column.getValue());
-        log.use(source, role);
+    for (Map.Entry<String, Column> column : columns.entrySet()) {
+      Column found = column.getValue();
+      if (found.cells.length == rows) {
+        table = table.with(column.getKey(), found.cells);
+        log.use(found.source, role);
       } else {
-        log.leaveOut(source, "it has " + length + " values for " + rows + " " + kind + "s; save one for each");
+        log.leaveOut(found.source, "it has " + found.cells.length + " values for " + rows + " " + kind + "s; save one for each");
       }
     }
     return table;
