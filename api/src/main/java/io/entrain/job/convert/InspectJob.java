@@ -104,7 +104,7 @@ public final class InspectJob {
       }
       return other.isPresent()
           ? new OtherFile(other.get(), e)
-          : new HintNeeded(RecordingFormat.of(path).name(), RecordingFormat.arrays(path), e);
+          : new HintNeeded(RecordingFormat.of(path).nameOf(path), RecordingFormat.arrays(path), e);
     }
   }
 

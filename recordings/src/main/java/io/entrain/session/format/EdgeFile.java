@@ -45,7 +45,7 @@ public final class EdgeFile {
    */
   public static EdgeList read(Path file) {
     try {
-      return ArrayFiles.recognises(file) ? ArrayFiles.read(file, new ReadingLog(), EdgeFile::arrays) : new EdgeFile(file).table();
+      return ArrayFiles.hasArrays(file) ? ArrayFiles.read(file, new ReadingLog(), EdgeFile::arrays) : new EdgeFile(file).table();
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }

@@ -45,7 +45,7 @@ public interface RecordingFormat {
     List<RecordingFormat> formats = new ArrayList<>(
         List.of(
             new NwbFormat(), new PhyFormat(), new AlfFormat(), new SpikeInterfaceFormat(), new Suite2pFormat(), new CaimanFormat(),
-            new MatlabFormat(), new ConvertedFormat(), new Hdf5Format(), new NumpyFormat(), new CsvFormat()));
+            new ConvertedFormat(), new ArrayFiles(), new CsvFormat()));
     formats.add(new SessionFolder(List.copyOf(formats)));
     return formats;
   }
@@ -108,10 +108,10 @@ public interface RecordingFormat {
     return Files.isRegularFile(source) && TableFiles.isTable(source);
   }
 
-  /** Names and sizes of the arrays in a MATLAB or {@code .npz} file; none if it is another file, or if they cannot be read. */
+  /** Names and sizes of the arrays in a MATLAB or NumPy file; none if it is another file, or if they cannot be read. */
   static List<Dataset> arrays(Path source) {
     try {
-      return !ArrayFiles.recognises(source) ? List.of() : ArrayFiles.read(source, new ReadingLog(), file -> {
+      return !ArrayFiles.hasArrays(source) ? List.of() : ArrayFiles.read(source, new ReadingLog(), file -> {
         List<Dataset> arrays = new ArrayList<>();
         for (String name : file.names()) {
           arrays.add(new Dataset(name, Shapes.describe(file.shape(name)), file.unit(name).orElse("")));
@@ -136,11 +136,11 @@ public interface RecordingFormat {
     } catch (IOException e) {
       throw IoFailures.reading(source, e);
     } catch (StackOverflowError e) {
-      throw new DataFileException(source, name(), "is damaged: it contains circular references", e);
+      throw new DataFileException(source, nameOf(source), "is damaged: it contains circular references", e);
     } catch (OutOfMemoryError e) {
-      throw new DataFileException(source, name(), "needs more memory than is available", e);
+      throw new DataFileException(source, nameOf(source), "needs more memory than is available", e);
     } catch (RuntimeException e) {
-      throw new DataFileException(source, name(), "is damaged or has an unsupported form: " + IoFailures.rootCause(e), e);
+      throw new DataFileException(source, nameOf(source), "is damaged or has an unsupported form: " + IoFailures.rootCause(e), e);
     }
   }
 }

@@ -19,7 +19,6 @@ import io.entrain.session.storage.NumpyFile;
 import io.entrain.session.storage.TimeScale;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -35,9 +34,9 @@ final class SingleUnitFile {
     Optional<double[]> timesS = Optional.empty();
     if (RecordingFormat.isTable(file)) {
       timesS = column(file, options, log);
-    } else if (file.toString().matches("(?i).*\\.npy")) {
+    } else if (ArrayFiles.isBare(file)) {
       timesS = vector(new NumpyFile(file, NumpyArray.read(file), "spike_times"), options, log);
-    } else if (Files.isRegularFile(file) && !new NwbFormat().recognises(file) && ArrayFiles.recognises(file)) {
+    } else if (ArrayFiles.hasArrays(file) && !new NwbFormat().recognises(file)) {
       timesS = ArrayFiles.read(file, new ReadingLog(), arrays -> vector(arrays, options, log));
     }
     return timesS.map(times -> {

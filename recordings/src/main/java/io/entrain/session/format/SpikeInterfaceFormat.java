@@ -43,7 +43,7 @@ final class SpikeInterfaceFormat implements RecordingFormat {
     try (NumpyArchive archive = NumpyArchive.open(source)) {
       return archive.names().containsAll(List.of("unit_ids", "sampling_frequency", "num_segment"));
     } catch (DataFileException _) {
-      return false; // a damaged archive, which NumpyFormat reports
+      return false; // a damaged archive, which ArrayFiles reports
     }
   }
 

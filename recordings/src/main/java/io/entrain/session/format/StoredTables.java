@@ -73,11 +73,10 @@ public final class StoredTables implements AutoCloseable {
       if (!Files.isRegularFile(path) || Hdf5File.isHdf5(path)) {
         Hdf5File file = Hdf5File.open(path);
         return new StoredTables(path, path.toString().endsWith(".jld2") ? new JuliaTables(new Hdf5Tables(file)) : new Hdf5Tables(file));
-      } else if (path.toString().matches("(?i).*\\.npy")) {
+      } else if (ArrayFiles.isBare(path)) {
         return new StoredTables(path, new ArrayTables(new NumpyFile(path, NumpyArray.read(path))));
-      } else if (ArrayFiles.recognises(path)) {
-        return new StoredTables(
-            path, new ArrayTables(MatlabFormat.isMatlab(path) ? MatlabFormat.variables(path) : NumpyArchive.open(path)));
+      } else if (ArrayFiles.hasArrays(path)) {
+        return new StoredTables(path, new ArrayTables(MatlabFiles.isMatlab(path) ? MatlabFiles.variables(path) : NumpyArchive.open(path)));
       } else if (RecordingFormat.isTable(path)
           && RecordingFormat.of(path).open(path, ReadingOptions.DEFAULT, new ReadingLog()) instanceof BinnedRecording recording) {
         return new StoredTables(path, new RateTable(String.valueOf(path.getFileName()), recording));

@@ -59,14 +59,14 @@ public final class TrialFile {
   private static Trials trials(Path path, ReadingOptions options, ReadingLog log) throws IOException {
     if (Files.isDirectory(path)) {
       return RecordingFormat.of(path).open(path, options, log).trials();
-    } else if (path.toString().matches("(?i).*\\.npy")) {
+    } else if (ArrayFiles.isBare(path)) {
       NumpyFile file = new NumpyFile(path, NumpyArray.read(log.read(path)), "trials");
       return Trials.of(new Descriptions(NamedArray.of(file), "", options.trialUnit(), log).trials(), options.trialUnit());
     } else if (new ConvertedFormat().recognises(path)) {
       try (Hdf5File file = Hdf5File.open(log.read(path))) {
         return ConvertedFormat.trials(file);
       }
-    } else if (!Files.exists(path) || !ArrayFiles.recognises(path)) {
+    } else if (!ArrayFiles.hasArrays(path)) {
       Optional<AttributeTable> sheet = sheet(log.read(path), options, log);
       return Trials.of(sheet.isPresent() ? sheet.get() : table(path, log), options.trialUnit());
     }
@@ -74,9 +74,7 @@ public final class TrialFile {
       if (file instanceof Hdf5Arrays arrays && !NwbIntervals.tables(arrays).isEmpty()) {
         return NwbIntervals.read(arrays, options, log);
       }
-      if (file instanceof Hdf5Arrays arrays) {
-        Hdf5Format.refusePandas(arrays);
-      }
+      ArrayFiles.refusePandas(file);
       List<NamedArray> all = ofTrials(path, NamedArray.of(file), options);
       PynappleFile.of(all, log);
       Descriptions descriptions = new Descriptions(all, "", options.trialUnit(), log);

@@ -1,10 +1,6 @@
 package io.entrain.session.format;
 
 import io.entrain.files.DataFileException;
-import io.entrain.session.Recording;
-import io.entrain.session.arrays.ArrayReader;
-import io.entrain.session.reading.ReadingLog;
-import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.MatlabVariables;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,37 +18,21 @@ import us.hebi.matlab.mat.types.MatFile;
 import us.hebi.matlab.mat.types.Source;
 import us.hebi.matlab.mat.types.Sources;
 
-/**
- * A MATLAB file of version 5 to 7 with named arrays (see {@link ArrayReader}). Fields of structures are arrays such as {@code units/area};
- * a field of a structure array has one value for each element.
- */
-final class MatlabFormat implements RecordingFormat {
+/** Opens MATLAB files of version 5 to 7, within the memory that their size can explain. */
+final class MatlabFiles {
   /** Deflate cannot compress better than this. */
   private static final long MAX_RATIO = 1032;
 
   private static final long ALWAYS_ALLOWED = 16 << 20;
   private static final byte[] SIGNATURE = "MATLAB 5.0 MAT-file".getBytes(StandardCharsets.US_ASCII);
 
-  @Override
-  public String name() {
-    return "MATLAB file";
-  }
-
-  @Override
-  public boolean recognises(Path source) throws IOException {
-    return Files.isRegularFile(source) && isMatlab(source);
-  }
+  private MatlabFiles() {}
 
   /** Whether a file has the signature of these versions. */
   static boolean isMatlab(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       return Arrays.equals(in.readNBytes(SIGNATURE.length), SIGNATURE);
     }
-  }
-
-  @Override
-  public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
-    return ArrayFiles.recording(variables(log.read(source)), options, log);
   }
 
   /** Reads all variables of a file. */
