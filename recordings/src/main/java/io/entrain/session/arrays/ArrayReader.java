@@ -157,7 +157,8 @@ public final class ArrayReader {
       return spikes(array).ofPairs(pairs.get(), unitColumn.get());
     }
     boolean mayBeCounts = array.rank(Meaning.COUNTS) >= 0;
-    if (array.is(Form.NUMBERS) && array.rank(Meaning.SPIKE_TIME) >= 0 && (!mayBeCounts || options.binWidthS().isEmpty())) {
+    boolean mayBePairs = pairs.isPresent() && options.axes().isEmpty();
+    if (array.is(Form.NUMBERS) && !mayBePairs && array.rank(Meaning.SPIKE_TIME) >= 0 && (!mayBeCounts || options.binWidthS().isEmpty())) {
       Optional<SpikeLists> padded = SpikeLists.ofPadded(matrices.getFirst(), options.axes());
       if (padded.isPresent()) {
         log.use(array.name(), Role.SPIKE_TIMES);
@@ -174,7 +175,7 @@ public final class ArrayReader {
     try {
       return new ArrayBins(array, arrays, descriptions(array), pynapple, options, log).of(matrices);
     } catch (ConfigException e) {
-      throw pairs.isPresent() && options.axes().isEmpty() && SourceOption.ofBins(options).isEmpty() ? pairs.get().offeredIn(e) : e;
+      throw mayBePairs && SourceOption.ofBins(options).isEmpty() ? pairs.get().offeredIn(e) : e;
     }
   }
 

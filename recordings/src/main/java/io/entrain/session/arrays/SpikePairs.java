@@ -6,7 +6,7 @@ import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingOptions;
-import io.entrain.session.reading.SourceOption;
+import io.entrain.session.reading.ReadingOptions.Values;
 import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NumberGrid;
 import java.util.ArrayList;
@@ -26,14 +26,14 @@ record SpikePairs(NamedArray array, List<NumberGrid> matrices) {
   /** The names by which {@code --unit-id} chooses a column. */
   private static final List<String> COLUMNS = List.of("1", "2");
 
-  /** Empty if the matrices have another size. A single one may also have a column for each spike. */
+  /** Empty if the matrices have another size, or no column of whole numbers. A single one may also have a column for each spike. */
   static Optional<SpikePairs> of(NamedArray array, List<NumberGrid> matrices) {
     NumberGrid first = matrices.getFirst();
     List<NumberGrid> rows = matrices.size() == 1 && first.shape().length == 2 && first.rows() == 2 && first.columns() != 2
         ? List.of(first.transposed())
         : matrices;
     boolean fit = rows.stream().allMatch(matrix -> matrix.values().length == 0 || matrix.shape().length == 2 && matrix.columns() == 2);
-    return Optional.of(new SpikePairs(array, rows)).filter(_ -> fit);
+    return Optional.of(new SpikePairs(array, rows)).filter(pairs -> fit && !pairs.possibleUnitColumns().isEmpty());
   }
 
   /** The column with the units: the one that the user names; or, in an array that is called spike times, the only one without fractions. */
@@ -41,9 +41,9 @@ record SpikePairs(NamedArray array, List<NumberGrid> matrices) {
     if (!options.ids().unit().isEmpty() && !options.ids().deniesUnits()) {
       return Optional.of(Identifiers.indexOf("--unit-id", options.ids().unit().getLast(), COLUMNS));
     }
-    boolean stated = array.rank(Meaning.SPIKE_TIME) >= 0 && options.axes().isEmpty() && SourceOption.ofBins(options).isEmpty();
-    List<Integer> possible = possibleUnitColumns();
-    return stated && possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
+    boolean stated = array.rank(Meaning.SPIKE_TIME) >= 0 && options.values().orElse(Values.COUNTS) == Values.COUNTS;
+    return possibleUnitColumns().stream()
+        .filter(column -> stated && Arrays.stream(column(1 - column)).anyMatch(time -> Math.abs(time % 1) > 0)).findFirst();
   }
 
   private List<Integer> possibleUnitColumns() {
@@ -54,7 +54,7 @@ record SpikePairs(NamedArray array, List<NumberGrid> matrices) {
   ConfigException offeredIn(ConfigException refusal) {
     List<Answer> answers =
         new ArrayList<>(possibleUnitColumns().stream().map(column -> Answer.of("--unit-id", COLUMNS.get(column))).toList());
-    if (answers.isEmpty() || Question.in(refusal).isEmpty()) {
+    if (Question.in(refusal).isEmpty()) {
       return refusal;
     }
     answers.addAll(Question.in(refusal).get().answers());

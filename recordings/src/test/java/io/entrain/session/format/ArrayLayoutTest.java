@@ -183,6 +183,7 @@ class ArrayLayoutTest {
 
   @Test
   void shouldReadTwoColumnsThatAreCalledSpikesInAnyOrderOfRows() throws IOException {
+    options = options.withBin(0.05); // as other sources of a study may need it
     assertThat(with("spikes", grid(4, 2, 7, 3.5, 7, 4, 1, 0.25, 1, 8)).spikes()).isEqualTo("1 0.25 8.0; 7 3.5 4.0");
   }
 
@@ -193,6 +194,16 @@ class ArrayLayoutTest {
     List<Answer> answers = Question.in(catchThrowable(this::read)).orElseThrow().answers();
     assertThat(answers.stream().flatMap(answer -> Stream.ofNullable(answer.options().get("--unit-id"))))
         .containsExactly(columns.split(" "));
+  }
+
+  @Test
+  void shouldAskWhetherWholeNumbersInTwoColumnsAreTwoUnitsOrTimesWithUnits() throws IOException {
+    with("spike_times", grid(3, 2, 10, 15, 20, 25, 30, Double.NaN));
+    assertThatThrownBy(this::read).hasMessageContaining("--axes").hasMessageContaining("--unit-id");
+    with("spike_times", grid(3, 2, 0, 15, 1, 25, 0, 35));
+    assertThatThrownBy(this::read).hasMessageContaining("--axes").hasMessageContaining("--unit-id");
+    options = options.withAxes("unit,time");
+    assertThat(spikes()).isEqualTo("1 0.0 15.0; 2 1.0 25.0; 3 0.0 35.0");
   }
 
   @Test
