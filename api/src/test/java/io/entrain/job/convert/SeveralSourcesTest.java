@@ -90,6 +90,15 @@ class SeveralSourcesTest {
   }
 
   @Test
+  void shouldApplyACommonDatasetOnlyToTheSourcesThatHaveIt() throws IOException {
+    sample("b", 30_000, 30_000);
+    options.dataset("spike_times");
+    ConversionResult result = pool("source,trials", "a.csv,a-trials.csv", "b.h5,b-trials.csv");
+    assertThat(result.neurons().numbers("rate")).containsExactly(ratesHz);
+    assertThat(warnings(result)).contains("does not apply to a.csv");
+  }
+
+  @Test
   void shouldLetAnOptionCorrectAllSourcesAndSaySo() throws IOException {
     sample("a", 25_000, 30_000);
     sample("b", 25_000, 30_000);

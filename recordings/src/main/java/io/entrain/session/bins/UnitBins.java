@@ -37,7 +37,7 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
     UnitLabels labels = rows.units(ids, options.ids(), log);
     AttributeTable units = rows.describe(labels, ids, log);
     if (options.ids().unit().isEmpty() && !options.ids().deniesSessions()) {
-      checkPeriods(ids, options.ids());
+      checkPeriods(ids, name, options.ids());
     }
     int count = rows.timesS().length;
     Occupancy occupancy = key.occupancy();
@@ -114,11 +114,11 @@ record UnitBins(Path file, LabelledSpikes rows, RowKey key, double stepS) {
   }
 
   /** Units may be numbered anew in each period, although the numbers of the trials or the times go on. */
-  private void checkPeriods(SpikeIds ids, Identifiers given) {
+  private void checkPeriods(SpikeIds ids, String activity, Identifiers given) {
     SpikeLabels units = rows.combine(ids.unitParts());
     for (SpikeLabels column : rows.columns()) {
       if (column.values().size() <= MAX_PERIODS && column != rows.trial().orElse(null) && !given.isCondition(column.name())
-          && !Meaning.BIN.fits(column.name()) && !units.determines(column)
+          && !column.name().equals(activity) && !Meaning.BIN.fits(column.name()) && !units.determines(column)
           && (column.isCalled(Meaning.SPIKE_SESSION) || column.isCalled(Meaning.RECORDING) || ids.labelsPeriods(column))) {
         throw Question.refusal(
             "the same %s occurs with several values of %s, and may be one unit or several; say which with --unit-id or --session-id"

@@ -7,7 +7,6 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.session.KeyColumns;
 import io.entrain.session.Meaning;
-import io.entrain.session.Note;
 import io.entrain.session.Recording;
 import io.entrain.session.Spelling;
 import io.entrain.session.reading.ColumnNames;
@@ -107,12 +106,13 @@ final class CsvFormat implements RecordingFormat {
     } else if (sheets.size() > 1 && columns.equals(dataset)) {
       throw new DataFileException(
           source, "has no sheet " + SafeText.quoted(dataset), "it has " + SafeText.list(sheets, sheets.size(), SafeText::quoted));
-    } else if (sheets.size() > 1 || columns.contains("*") || columns.contains(",")) {
-      throw new DataFileException(
-          source, "has no columns " + SafeText.quoted(columns), "it has " + SafeText.list(header, MAX_LISTED, SafeText::quoted));
     }
-    log.note(Note.doubt("--dataset has no effect: the file has only one table, and no column " + SafeText.quoted(columns)));
-    return SourceOption.DATASET.removeFrom(options);
+    log.contradict(SourceOption.DATASET, "no column " + SafeText.quoted(columns));
+    throw new DataFileException(
+        source, "has no columns " + SafeText.quoted(columns) + " for --dataset",
+        header.isEmpty()
+            ? "it lists the spike times of each unit; leave the option out"
+            : "it has " + SafeText.list(header, MAX_LISTED, SafeText::quoted));
   }
 
   private static Optional<String> namedSheet(List<String> sheets, ReadingOptions options) {
@@ -168,12 +168,13 @@ final class CsvFormat implements RecordingFormat {
     List<String> header = table.header();
     List<Integer> named = Stream.of(Meaning.SPIKE_TIME, Meaning.BIN_TIME, Meaning.BIN).flatMap(meaning -> meaning.all(header).stream())
         .map(header::indexOf).distinct().toList();
-    // A column "spikes" may have their times, or their number in each bin.
-    return named.stream().filter(column -> !Meaning.COUNTS.fits(header.get(column)) || !table.repeatsValues(column)).findFirst()
+    // A column "spikes" has their times if no other column has times, and otherwise their number in each bin.
+    return named.stream().filter(column -> !Meaning.COUNTS.fits(header.get(column))).findFirst()
         .or(() -> named.stream().findFirst())
         .or(
             () -> Optional.of(0)
-                .filter(column -> header.getFirst().equals(CsvRows.UNNAMED) && table.hasEqualSteps(column) && !table.countsRows(column)))
+                .filter(
+                    column -> header.getFirst().equals(CsvRows.UNNAMED) && table.hasMainlyEqualSteps(column) && !table.countsRows(column)))
         .orElseThrow(
             () -> new DataFileException(
                 source, "has the columns " + String.join(", ", header),

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -92,36 +91,17 @@ public record CsvRows(List<String> header, List<Row> start, TableReader reader) 
         : Optional.of(Identifiers.indexOf("--trial-id", given.trial().getLast(), header));
   }
 
-  /** Whether the first rows of a column have mainly the same few numbers, as activity has and times have not. */
-  public boolean repeatsValues(int column) {
-    return 2 * IntStream.range(0, start.size()).mapToDouble(row -> number(row, column)).distinct().count() <= start.size();
-  }
-
   /** Whether a column counts the rows, from 0 or from 1. */
   public boolean countsRows(int column) {
     double first = start.isEmpty() ? Double.NaN : number(0, column);
-    return start.size() > 2 && (first == 0 || first == 1) && steps(column, step -> step == 1);
+    return start.size() > 2 && (first == 0 || first == 1)
+        && IntStream.range(0, start.size()).allMatch(row -> number(row, column) == first + row);
   }
 
-  /** Whether the numbers of a column ascend in equal steps. */
-  public boolean hasEqualSteps(int column) {
-    double step = start.size() > 2 ? number(1, column) - number(0, column) : 0;
-    return step > 0 && steps(column, each -> Math.abs(each - step) < 0.01 * step);
-  }
-
-  /** Whether most of their steps are equal. The others may be gaps, or the beginnings of trials. */
+  /** Whether most steps of a column are equal. The others may be gaps, or the beginnings of trials. */
   public boolean hasMainlyEqualSteps(int column) {
     double[] steps = IntStream.range(1, start.size()).mapToDouble(row -> number(row, column) - number(row - 1, column)).toArray();
     double usual = Quantiles.of(steps).median();
     return steps.length > 1 && 10 * Arrays.stream(steps).filter(step -> Math.abs(step - usual) < 0.01 * usual).count() >= 9L * steps.length;
-  }
-
-  private boolean steps(int column, DoublePredicate test) {
-    for (int row = 1; row < start.size(); row++) {
-      if (!test.test(number(row, column) - number(row - 1, column))) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -49,6 +49,20 @@ class CsvFormatTest {
   }
 
   @Test
+  void shouldTakeAColumnOfSpikesAsTheirTimesOnlyIfNoOtherColumnHasTimes() throws IOException {
+    assertThat(read("spikes,unit\n0.5,1\n1.5,1\n3,2\n")).isEqualTo("1 0.5 1.5; 2 3.0");
+    assertThatThrownBy(() -> read("time,unit,spikes\n0,1,4.25\n0.1,1,5.5\n0.2,1,6.75\n0.3,1,7.5\n")).hasMessageContaining("--values");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"spike_time,unit\n0.5,1\n1.5,1\n3,2\n", "0.5 1.5\n3\n"})
+  void shouldRefuseADatasetThatIsNoColumn(String text) throws IOException {
+    Path file = Files.writeString(directory.resolve("spikes.txt"), text);
+    assertThatThrownBy(() -> RecordingFormat.of(file).open(file, ReadingOptions.DEFAULT.withDataset("cuont"), log))
+        .hasMessageContaining("has no columns 'cuont' for --dataset");
+  }
+
+  @Test
   void shouldTakeABlankLineAsANeuronWithoutSpikes() throws IOException {
     assertThat(read("0.5 1.5\n\n3\n")).isEqualTo("1 0.5 1.5; 2; 3 3.0");
   }
