@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class EdgeFile {
   private static final String NUMBERS = "with the numbers of neurons, from 1";
 
-  private final Path file;
-  private int[] from = new int[1 << 10];
-  private int[] to = new int[1 << 10];
-  private int[] lines = new int[1 << 10];
-  private double[] weights = new double[1 << 10];
-
-  private EdgeFile(Path file) {
-    this.file = file;
-  }
+  private EdgeFile() {}
 
   /**
    * Reads a file.
@@ -45,7 +39,7 @@ public final class EdgeFile {
    */
   public static EdgeList read(Path file) {
     try {
-      return ArrayFiles.hasArrays(file) ? ArrayFiles.read(file, new ReadingLog(), EdgeFile::arrays) : new EdgeFile(file).table();
+      return ArrayFiles.hasArrays(file) ? ArrayFiles.read(file, new ReadingLog(), EdgeFile::arrays) : table(file);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
@@ -61,28 +55,30 @@ public final class EdgeFile {
     return file;
   }
 
-  private EdgeList table() {
+  private static EdgeList table(Path file) {
     try (TableReader table = TableReader.open(file, _ -> {})) {
       List<String> header = table.header().stream().map(AttributeTable::columnName).toList();
-      int pre = column(header, Meaning.FROM_NEURON);
-      int post = column(header, Meaning.TO_NEURON);
+      int pre = column(file, header, Meaning.FROM_NEURON);
+      int post = column(file, header, Meaning.TO_NEURON);
       int weight = Meaning.WEIGHT.in(header).map(header::indexOf).orElse(-1);
-      int size = 0;
+      IntStream.Builder from = IntStream.builder();
+      IntStream.Builder to = IntStream.builder();
+      IntStream.Builder lines = IntStream.builder();
+      DoubleStream.Builder weights = DoubleStream.builder();
       for (Optional<Row> next = table.next(); next.isPresent(); next = table.next()) {
         Row row = next.get();
-        makeRoom(size);
-        from[size] = neuron(row, pre);
-        to[size] = neuron(row, post);
-        weights[size] = weight < 0 ? 0 : CsvRows.number(file, row, weight);
-        lines[size++] = (int) Math.min(row.line(), Integer.MAX_VALUE);
+        from.add(neuron(file, row, pre));
+        to.add(neuron(file, row, post));
+        weights.add(weight < 0 ? 0 : CsvRows.number(file, row, weight));
+        lines.add((int) Math.min(row.line(), Integer.MAX_VALUE));
       }
       return new EdgeList(
-          file.toString(), Arrays.copyOf(from, size), Arrays.copyOf(to, size), weight < 0 ? null : Arrays.copyOf(weights, size),
-          Arrays.copyOf(lines, size));
+          file.toString(), from.build().toArray(), to.build().toArray(), weight < 0 ? null : weights.build().toArray(),
+          lines.build().toArray());
     }
   }
 
-  private int column(List<String> header, Meaning meaning) {
+  private static int column(Path file, List<String> header, Meaning meaning) {
     return meaning.in(header).map(header::indexOf).orElseThrow(() -> missing(file, String.join(", ", header), meaning));
   }
 
@@ -91,17 +87,8 @@ public final class EdgeFile {
         file, "has the columns " + found, "one must be called " + (meaning == Meaning.FROM_NEURON ? "from" : "to") + ", " + NUMBERS);
   }
 
-  private void makeRoom(int size) {
-    if (size == from.length) {
-      from = Arrays.copyOf(from, 2 * size);
-      to = Arrays.copyOf(to, 2 * size);
-      lines = Arrays.copyOf(lines, 2 * size);
-      weights = Arrays.copyOf(weights, 2 * size);
-    }
-  }
-
   /** The neuron in a cell, from 0. */
-  private int neuron(Row row, int column) {
+  private static int neuron(Path file, Row row, int column) {
     return neuron(file, "line " + row.line() + " names neuron " + row.cells().get(column), CsvRows.number(file, row, column));
   }
 

@@ -12,9 +12,9 @@ import io.entrain.session.reading.Identifiers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -42,28 +42,12 @@ public record CsvRows(List<String> header, List<Row> start, TableReader reader) 
     return new CsvRows(header, start.subList(1, start.size()), reader);
   }
 
-  /** All rows, which can be read once. */
-  Iterator<Row> rows() {
-    Iterator<Row> first = start.iterator();
-    return new Iterator<>() {
-      private Optional<Row> next = advance();
-
-      private Optional<Row> advance() {
-        return first.hasNext() ? Optional.of(first.next()) : reader.next();
-      }
-
-      @Override
-      public boolean hasNext() {
-        return next.isPresent();
-      }
-
-      @Override
-      public Row next() {
-        Row row = next.orElseThrow();
-        next = advance();
-        return row;
-      }
-    };
+  /** Reads all rows, which is possible once. */
+  void forEach(Consumer<Row> action) {
+    start.forEach(action);
+    for (Optional<Row> row = reader.next(); row.isPresent(); row = reader.next()) {
+      action.accept(row.get());
+    }
   }
 
   /** The number in a cell of the first rows; NaN if it is none. */

@@ -72,7 +72,7 @@ public final class LongRows {
   /** {@code reopen}: opens the table again, for a column of numbers that is too large to keep unasked. */
   public Layout layout(Supplier<TableReader> reopen, ReadingLog log) throws IOException {
     int unitColumn = unit.orElse(-1);
-    table.rows().forEachRemaining(row -> add(row, unitColumn));
+    table.forEach(row -> add(row, unitColumn));
     if (count == 0) {
       throw new DataFileException(file, "has no spikes", "must have a line for each");
     }

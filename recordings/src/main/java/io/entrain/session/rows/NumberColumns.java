@@ -26,7 +26,7 @@ public final class NumberColumns {
   /** Reads a table. {@code time}: the column whose {@link #decimals} are counted. */
   public NumberColumns(Path file, CsvRows table, int time) {
     this.file = file;
-    table.rows().forEachRemaining(row -> {
+    table.forEach(row -> {
       double[] values = new double[table.header().size()];
       TableLimits.requireValues(file, Math.max(rows.size(), table.reader().minRows()) * values.length, "values");
       Map<Integer, String> texts = new HashMap<>();
