@@ -197,7 +197,10 @@ final class CsvFormat implements RecordingFormat {
     if (columns.isEmpty()) {
       return IntStream.range(0, header.size()).boxed()
           .filter(column -> Meaning.SPIKE_UNIT.fits(KeyColumns.stem(header.get(column))) && isOfUnits(header.get(column))).findFirst();
-    } else if (!certain.isEmpty() || table.hasMainlyEqualSteps(time)) {
+    }
+    // Beside further columns, a name such as index may also number the rows of a wide table.
+    boolean mayBeWide = header.stream().filter(name -> !Meaning.SPIKE_UNIT.fits(name) && !Meaning.SPIKE_TRIAL.fits(name)).count() > 1;
+    if (!certain.isEmpty() || mayBeWide && table.hasMainlyEqualSteps(time)) {
       return certain.stream().findFirst();
     }
     Optional<Integer> found = columns.stream().filter(column -> !table.countsRows(column)).findFirst();

@@ -63,6 +63,11 @@ class CsvFormatTest {
   }
 
   @Test
+  void shouldReadTheSpikesOfANeuronThatFiresRegularly() throws IOException {
+    assertThat(read("i,t\n0,0.25\n0,0.5\n0,0.75\n0,1\n")).isEqualTo("0 0.25 0.5 0.75 1.0");
+  }
+
+  @Test
   void shouldTakeABlankLineAsANeuronWithoutSpikes() throws IOException {
     assertThat(read("0.5 1.5\n\n3\n")).isEqualTo("1 0.5 1.5; 2; 3 3.0");
   }
