@@ -6,6 +6,7 @@ import io.entrain.session.Meaning;
 import io.entrain.session.ObservedTimes;
 import io.entrain.session.Recording;
 import io.entrain.session.bins.LongTable;
+import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.AxisNames;
 import io.entrain.session.reading.Layout;
 import io.entrain.session.reading.Misreading;
@@ -36,6 +37,9 @@ import java.util.stream.IntStream;
  * array gets a {@link Role}.
  */
 public final class ArrayReader {
+  /** A matrix with a row for each spike may have its time, unit, trial and channel. */
+  private static final int MAX_COLUMNS_OF_SPIKES = 4;
+
   private final ArrayFile file;
   private final ReadingOptions options;
   private final ReadingLog log;
@@ -128,15 +132,17 @@ public final class ArrayReader {
         : ofMatrices(times, elements);
   }
 
-  /** One array for each unit, such as {@code spiketimes/temp_0}. */
+  /** One array for each unit, such as {@code spiketimes/temp_0}; or for each trial of one, such as {@code spiketimes/trial_0}. */
   private Layout ofNumbered(List<NamedArray> vectors) throws IOException {
     List<double[]> trains = new ArrayList<>();
     for (NamedArray vector : vectors) {
       trains.add(vector.length() == 0 ? new double[0] : vector.numbers());
       log.use(vector.name(), Role.SPIKE_TIMES);
     }
-    return spikes(vectors.getFirst())
-        .ofLists(new SpikeLists(trains.size(), 1, trains), vectors.stream().map(NumberedArrays::id).toList(), Optional.empty());
+    SpikeLists lists = new SpikeLists(trains.size(), 1, trains);
+    return AxisNames.kind(vectors.getFirst().last()).equals(Axes.TRIAL)
+        ? spikes(vectors.getFirst()).ofLists(lists.transposed(), List.of("1"), Optional.empty())
+        : spikes(vectors.getFirst()).ofLists(lists, vectors.stream().map(NumberedArrays::id).toList(), Optional.empty());
   }
 
   /** An array of numbers along two or three axes. */
@@ -163,8 +169,10 @@ public final class ArrayReader {
       if (padded.isPresent()) {
         log.use(array.name(), Role.SPIKE_TIMES);
         return spikes(array).ofLists(padded.get(), List.of(), Optional.empty());
-      } else if (!mayBeCounts && options.values().isEmpty()
-          && Arrays.stream(matrices.getFirst().values()).anyMatch(value -> value % 1 > 0)) {
+      }
+      boolean hasFractions = Arrays.stream(matrices.getFirst().values()).anyMatch(value -> value % 1 > 0);
+      boolean isNarrow = array.shape().length == 2 && array.shape()[1] <= MAX_COLUMNS_OF_SPIKES;
+      if (hasFractions && options.values().isEmpty() && (!mayBeCounts || isNarrow)) {
         throw new DataFileException(
             file.path(), array.name() + " is called spike times, but is no matrix with the ascending times of each unit",
             "save a vector for each unit, or the times as spike_times and the units as spike_clusters; if it is binned activity, say what "

@@ -3,6 +3,7 @@ package io.entrain.session.arrays;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
+import io.entrain.hdf5.Shapes;
 import io.entrain.session.Meaning;
 import io.entrain.session.bins.LongTable;
 import io.entrain.session.reading.AxisNames;
@@ -15,6 +16,7 @@ import io.entrain.session.storage.NamedArray;
 import io.entrain.session.storage.NamedArray.Form;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the array with binned activity. */
 final class BinnedArrays {
@@ -54,7 +56,13 @@ final class BinnedArrays {
         return choice.getFirst();
       }
     }
-    if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
+    Optional<NamedArray> deep =
+        arrays.stream().filter(array -> array.shape().length > 3 && LongTable.isCalledActivity(array.last())).findFirst();
+    if (possible.isEmpty() && deep.isPresent()) {
+      throw new DataFileException(
+          path, deep.get().name() + " has the size " + Shapes.describe(deep.get().shape()),
+          "must have at most the axes trials, time and units; put the trials of all conditions on one axis, with a table that describes them");
+    } else if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
       throw new DataFileException(path, "has spike times, but not their units", "must have the unit of each spike in spike_clusters");
     }
     List<NamedArray> candidates = possible.isEmpty() ? arrays.stream().filter(array -> array.is(Form.LIST)).toList() : possible;

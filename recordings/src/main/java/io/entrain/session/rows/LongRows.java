@@ -31,6 +31,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A table with a time and a unit in each row. {@link LongTable} decides whether the rows are spikes or bins. */
 public final class LongRows {
@@ -121,7 +122,13 @@ public final class LongRows {
   }
 
   private Layout spikes(LabelledSpikes rows, ReadingLog log) throws IOException {
-    if (Meaning.BIN.fits(header.get(time)) && options.samplingHz().isEmpty() && Arrays.stream(times).allMatch(each -> each % 1 == 0)) {
+    boolean whole = Arrays.stream(times).allMatch(each -> each % 1 == 0);
+    if (whole && Meaning.COUNTS.fits(header.get(time))
+        && rows.combine(Stream.concat(Stream.of(rows.unit()), rows.trial().stream()).toList()).values().size() == count) {
+      throw new DataFileException(
+          file, "has one row for each unit and trial, so " + header.get(time) + " seems to count the spikes",
+          "must have their times in a column spike_time, or bins in a column time");
+    } else if (whole && Meaning.BIN.fits(header.get(time)) && options.samplingHz().isEmpty()) {
       throw Question.refusal(
           "--sampling-rate: must be given, such as 30, because each row is a spike, and " + header.get(time) + " only numbers its time",
           List.of(Answer.open("--sampling-rate", "HZ", count + " spikes")));

@@ -214,6 +214,24 @@ class ArrayLayoutTest {
   }
 
   @Test
+  void shouldReadVectorsThatAreCalledTrialsAsThoseOfOneUnit() throws IOException {
+    Recording recording = with("spike_times/trial_1", new double[] {0.1, 0.9}).with("spike_times/trial_2", new double[] {0.2}).read();
+    assertThat(List.of(recording.units().rows(), recording.trials().count())).containsExactly(1, 2);
+    assertThat(recording.hasOneClock()).isFalse();
+  }
+
+  @Test
+  void shouldSayHowToSaveSpikesWithThreeColumns() {
+    assertThatThrownBy(with("spikes", grid(2, 3, 2.5, 1, 1, 1.5, 2, 1))::read).hasMessageContaining("the units as spike_clusters");
+  }
+
+  @Test
+  void shouldSayHowToSaveCountsWithFourAxes() {
+    with("counts", new NumberGrid(new long[] {2, 2, 2, 2}, new double[16])).with("time", new double[] {0, 0.1});
+    assertThatThrownBy(this::read).hasMessageContaining("counts has the size 2 x 2 x 2 x 2");
+  }
+
+  @Test
   void shouldReadTwoColumnsForEachTrial() throws IOException {
     Recording recording = with("spikes", List.of(grid(2, 2, 0.5, 1, 0.75, 2), grid(0, 0), grid(3, 2, 0.25, 2, 0.5, 2, 0.6, 1))).read();
     double[] counts = new double[1];

@@ -68,6 +68,11 @@ class CsvFormatTest {
   }
 
   @Test
+  void shouldNotTakeTheNumbersOfSpikesInWholeTrialsAsTimes() {
+    assertThatThrownBy(() -> read("trial,unit,spikes\n1,1,12\n1,2,30\n2,1,9\n2,2,25\n")).hasMessageContaining("seems to count the spikes");
+  }
+
+  @Test
   void shouldTakeABlankLineAsANeuronWithoutSpikes() throws IOException {
     assertThat(read("0.5 1.5\n\n3\n")).isEqualTo("1 0.5 1.5; 2; 3 3.0");
   }
