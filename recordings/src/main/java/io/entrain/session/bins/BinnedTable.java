@@ -1,16 +1,11 @@
 package io.entrain.session.bins;
 
-import io.entrain.attributes.AttributeTable;
-import io.entrain.session.BinnedRecording;
-import io.entrain.session.Trials;
 import io.entrain.session.reading.Axes;
 import io.entrain.session.reading.PossibleAxes;
-import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
 import io.entrain.session.storage.NumberGrid;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * An array with binned activity, of two or three axes.
@@ -28,10 +23,6 @@ public record BinnedTable(String name, long[] shape, double[] values) {
       System.arraycopy(matrices.get(i).values(), 0, values, i * rows * columns, matrices.get(i).values().length);
     }
     return new BinnedTable(name, new long[] {matrices.size(), rows, columns}, values);
-  }
-
-  public BinnedRecording recording(AttributeTable units, Trials trials, ReadingOptions options, ReadingLog log) {
-    return BinLayout.of(this, units, trials, Optional.empty(), options).read(log);
   }
 
   public int units(ReadingOptions options) {

@@ -5,6 +5,7 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.NumericDataset;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.BinLayout;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -54,7 +55,7 @@ final class CaimanFormat implements RecordingFormat {
         units = units.withNumbers("accepted", cell -> Arrays.stream(accepted.get()).anyMatch(index -> index == cell) ? 1 : 0);
         log.note("some components may be no cells; --keep-units \"accepted == 1\" leaves those out that CaImAn rejected");
       }
-      return table.recording(units, Trials.none(), known, log);
+      return BinLayout.of(table, units, Trials.none(), Optional.empty(), known).read(log);
     }
   }
 

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.session.Recording;
 import io.entrain.session.Trials;
+import io.entrain.session.bins.BinLayout;
 import io.entrain.session.bins.BinnedTable;
 import io.entrain.session.reading.ReadingLog;
 import io.entrain.session.reading.ReadingOptions;
@@ -126,7 +127,7 @@ final class Suite2pFormat implements RecordingFormat {
       log.note(
           "the frame rate is the " + AttributeTable.cell(hz.get()) + " Hz that suite2p was told; --sampling-rate gives a measured one");
     }
-    return traces.recording(cells, Trials.none(), options.forTraces(hz, traces.shape()[1], log), log);
+    return BinLayout.of(traces, cells, Trials.none(), Optional.empty(), options.forTraces(hz, traces.shape()[1], log)).read(log);
   }
 
   private static AttributeTable cells(Path file, Optional<double[]> decisions, int count, ReadingLog log) {
