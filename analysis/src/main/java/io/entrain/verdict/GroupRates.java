@@ -21,7 +21,7 @@ record GroupRates(List<double[]> trialsHz) {
 
   /** The rates in the trials of some tasks; empty if they are too few, or if too few of the neurons were observed in them. */
   static Optional<GroupRates> of(SpikeTrains trials, int[] tasks, double fromMs, double toMs, int[] neurons) {
-    List<WindowRates> rates = Arrays.stream(tasks).mapToObj(task -> new WindowRates(trials, task, fromMs, toMs, _ -> true)).toList();
+    List<WindowRates> rates = Arrays.stream(tasks).mapToObj(task -> new WindowRates(trials.ofTask(task), fromMs, toMs)).toList();
     int[] observed = Arrays.stream(neurons).filter(neuron -> rates.stream().noneMatch(each -> Double.isNaN(each.meanHz(neuron)))).toArray();
     return Optional.of(new GroupRates(rates.stream().map(each -> each.ofGroupHz(observed)).toList()))
         .filter(found -> observed.length >= MIN_OBSERVED * neurons.length && found.degrees() >= MIN_DEGREES);

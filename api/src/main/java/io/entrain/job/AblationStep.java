@@ -43,7 +43,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
     }
     int conditions = test.tasks().size() - ExperimentFiles.stimulations(directory.path()).size();
     SpikeTrains tested =
-        SpikeTrains.read(directory.path().resolve(SpikeFormat.SONATA.fileName())).select(trial -> trial.task() < conditions);
+        SpikeTrains.read(directory.path().resolve(SpikeFormat.SONATA.fileName())).firstTasks(conditions);
     double[] ratesPerMs = RescaledPsths.ratesPerMs(tested);
     ToDoubleFunction<SpikeTrains> scoring = trials -> {
       RescaledPsths psths = new RescaledPsths(trials, ratesPerMs, CompareJob.DEFAULT_BIN_MS);

@@ -40,7 +40,7 @@ final class BinnedSpikes {
 
   private BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs, boolean withNoise) {
     this.neurons = neurons;
-    observed = Parallel.map(tasks, task -> spikes.select(trial -> trial.task() == task).observedTrials(bins, binMs)).stream()
+    observed = Parallel.map(tasks, task -> spikes.ofTask(task).observedTrials(bins, binMs)).stream()
         .flatMap(ofTask -> Arrays.stream(ofTask, 0, neurons)).toArray(int[][]::new);
     trials = Arrays.stream(observed).mapToInt(ofBins -> Arrays.stream(ofBins).min().orElse(0)).toArray();
     sums = new double[tasks * neurons][bins];
@@ -51,7 +51,7 @@ final class BinnedSpikes {
     halfSums = withNoise && spikes.antithetic() ? new double[tasks * neurons][bins] : null;
     Parallel.forEach(tasks, task -> {
       double[][] counts = new double[neurons][bins];
-      List<Trial> own = spikes.select(trial -> trial.task() == task).trials();
+      List<Trial> own = spikes.ofTask(task).trials();
       for (int index = 0; index < own.size(); index++) {
         Trial trial = own.get(index);
         count(trial, counts, binMs, spikes.binMs());

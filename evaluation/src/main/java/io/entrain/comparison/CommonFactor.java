@@ -20,8 +20,8 @@ final class CommonFactor {
   }
 
   private Totals totals(Stimulation stimulation) {
-    WindowRates with = new WindowRates(training, stimulation.task(), stimulation, _ -> true);
-    WindowRates without = undisturbed(stimulation);
+    WindowRates with = WindowRates.with(stimulation, training);
+    WindowRates without = WindowRates.without(stimulation, training);
     int[] others =
         IntStream.range(0, training.neurons())
             .filter(i -> !stimulation.stimulates(i) && Double.isFinite(with.meanHz(i) + without.meanHz(i))).toArray();
@@ -30,14 +30,10 @@ final class CommonFactor {
         with.trials() * Arrays.stream(others).mapToDouble(without::meanHz).sum());
   }
 
-  private WindowRates undisturbed(Stimulation stimulation) {
-    return new WindowRates(training, stimulation.undisturbed(), stimulation, _ -> true);
-  }
-
   /** The predicted change of each neuron; NaN if no stimulation was learned. The logarithm of the factor follows the dose. */
   double[] changesHz(Stimulation stimulation) {
     double factor = learned.isEmpty() ? Double.NaN : factor(doseResponse(stimulation));
-    return IntStream.range(0, training.neurons()).mapToDouble(undisturbed(stimulation)::meanHz)
+    return IntStream.range(0, training.neurons()).mapToDouble(WindowRates.without(stimulation, training)::meanHz)
         .map(hz -> (factor - 1) * (Double.isNaN(hz) ? 0 : hz)).toArray();
   }
 

@@ -36,8 +36,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
 
   /** Computes the rates. {@code recorded}: all trials, of which those of the held-out fold are used if there is one. */
   public static ComparedRates of(SpikeTrains model, SpikeTrains recorded, int heldOutFold, Bins bins) {
-    SpikeTrains scored = heldOutFold == 0 ? recorded : recorded.ofFold(heldOutFold);
-    return new ComparedRates(heldOutFold, psths(model, model.tasks(), bins), psths(scored, model.tasks(), bins));
+    return new ComparedRates(heldOutFold, psths(model, model.tasks(), bins), psths(recorded.ofFold(heldOutFold), model.tasks(), bins));
   }
 
   /** The rates of a whole recording, from those of its sessions. */
@@ -63,7 +62,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
   }
 
   static float[][][] psths(SpikeTrains trains, int tasks, Bins bins) {
-    return Parallel.map(tasks, task -> psth(trains.select(trial -> trial.task() == task), bins)).toArray(float[][][]::new);
+    return Parallel.map(tasks, task -> psth(trains.ofTask(task), bins)).toArray(float[][][]::new);
   }
 
   private static float[][] psth(SpikeTrains trains, Bins bins) {

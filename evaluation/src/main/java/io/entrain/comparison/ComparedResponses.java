@@ -29,12 +29,12 @@ public record ComparedResponses(
    * @throws ConfigException if there are too few trials, bins or neurons, or if there is no such fold
    */
   public static ComparedResponses of(SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Baselines baselines) {
-    SpikeTrains scoredTrials = heldOutFold == 0 ? recorded : recorded.ofFold(heldOutFold);
+    SpikeTrains scoredTrials = recorded.ofFold(heldOutFold);
     Responses all = Responses.of(model, recorded, binMs);
     Responses scored = heldOutFold == 0 ? all : all.with(scoredTrials, binMs);
     Function<SpikeTrains, ResponseVariances> variances =
         trials -> ResponseVariances.of(all.with(trials, binMs), new PairedDifference.Trials(model, trials, 0), Baselines.NONE, binMs);
-    SpikeTrains fitted = recorded.select(trial -> trial.fold() != heldOutFold - 1);
+    SpikeTrains fitted = recorded.withoutFold(heldOutFold);
     SequencedMap<String, ResponseVariances> groups = new LinkedHashMap<>();
     if (heldOutFold > 0) {
       groups.put("fitted", variances.apply(fitted));

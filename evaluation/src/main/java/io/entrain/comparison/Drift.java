@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntBinaryOperator;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * The evidence that responses change in the course of a session. It describes all trials of a recording, in the order in which they are
@@ -31,11 +32,7 @@ public record Drift(
 
   /** Measures a session. {@code heldOutFold}: from 1. {@code binMs}: the width of the bins in which responses are scored. */
   static Drift of(SpikeTrains recorded, int heldOutFold, int bins, double binMs) {
-    List<List<Trial>> tasks = new ArrayList<>();
-    for (int task = 0; task < recorded.tasks(); task++) {
-      int own = task;
-      tasks.add(recorded.select(trial -> trial.task() == own).trials());
-    }
+    List<List<Trial>> tasks = IntStream.range(0, recorded.tasks()).mapToObj(task -> recorded.ofTask(task).trials()).toList();
     int inSequence = 0;
     for (List<Trial> trials : tasks) {
       for (int i = 1; i < trials.size(); i++) {

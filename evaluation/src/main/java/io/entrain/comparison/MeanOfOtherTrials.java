@@ -42,7 +42,7 @@ public final class MeanOfOtherTrials implements Baseline {
    * @return empty if no trials were held out, or all
    */
   public static Optional<MeanOfOtherTrials> of(SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold) {
-    SpikeTrains fitted = recorded.select(trial -> trial.fold() != heldOutFold - 1);
+    SpikeTrains fitted = recorded.withoutFold(heldOutFold);
     int bins = Responses.bins(model, recorded, binMs);
     return heldOutFold == 0 || fitted.trials().isEmpty()
         ? Optional.empty()

@@ -72,7 +72,7 @@ public record MeanRateScore(
       counts = new double[model.neurons()][bins];
       squares = new double[model.neurons()];
       squaredTotals = new double[model.neurons()];
-      List<SpikeTrains.Trial> own = model.select(trial -> trial.task() == task).trials();
+      List<SpikeTrains.Trial> own = model.ofTask(task).trials();
       trials = own.size();
       Collection<List<SpikeTrains.Trial>> independent = IntStream.range(0, trials).boxed()
           .collect(Collectors.groupingBy(i -> model.antithetic() ? i % 2 : i, Collectors.mapping(own::get, Collectors.toList()))).values();

@@ -43,12 +43,12 @@ record PairedDifference(
   }
 
   private static List<PairedDifference> ofTask(Responses responses, Trials trials, Baseline baseline, double binMs, int task) {
-    List<Trial> own = trials.scored.select(trial -> trial.task() == task).trials();
+    List<Trial> own = trials.scored.ofTask(task).trials();
     if (own.isEmpty()) { // a pooled session has no baseline in a condition that it lacks
       return Collections.nCopies(responses.neurons(), NONE);
     }
-    int firstTrial = trials.scored.select(trial -> trial.task() < task).trials().size();
-    int firstSimulated = trials.simulated.select(trial -> trial.task() < task).trials().size();
+    int firstTrial = trials.scored.firstTasks(task).trials().size();
+    int firstSimulated = trials.simulated.firstTasks(task).trials().size();
     double trainingNoise = trials.training == 0 ? 0 : (double) trials.scored.trials().size() / trials.training;
     double[][] simulatedGains = simulatedGains(responses, trials.simulated, binMs, task);
     int neurons = responses.neurons();
@@ -79,7 +79,7 @@ record PairedDifference(
 
   /** Returns the terms of the simulated trials of a task, {@code [neuron][trial]}. */
   private static double[][] simulatedGains(Responses responses, SpikeTrains simulated, double binMs, int task) {
-    List<Trial> own = simulated.select(trial -> trial.task() == task).trials();
+    List<Trial> own = simulated.ofTask(task).trials();
     int neurons = responses.neurons();
     int bins = responses.model().sum(0).length;
     double[][] gains = new double[neurons][own.size()];

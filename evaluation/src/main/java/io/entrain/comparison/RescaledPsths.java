@@ -47,10 +47,9 @@ public final class RescaledPsths {
   }
 
   private double[][] half(int parity, double[] wanted) {
-    int[] seen = new int[model.tasks()];
-    SpikeTrains own = model.select(trial -> seen[trial.task()]++ % 2 == parity);
+    SpikeTrains own = model.half(parity);
     double[] rates = ratesPerMs(own);
-    BinnedSpikes.Sums sums = BinnedSpikes.sums(own, model.neurons(), seen.length, bins, binMs);
+    BinnedSpikes.Sums sums = BinnedSpikes.sums(own, model.neurons(), model.tasks(), bins, binMs);
     return IntStream.range(0, sums.counts().length).mapToObj(series -> {
       int neuron = series % model.neurons();
       double floor = FLOOR * wanted[neuron];
@@ -81,7 +80,7 @@ public final class RescaledPsths {
   /** The squared error, the signal variance, and the sampling variance of the first. */
   private double[] sums(SessionTrials session, int fold) {
     int[] neurons = session.part().neurons();
-    SpikeTrains trials = session.read().select(trial -> fold == 0 || trial.fold() == fold - 1);
+    SpikeTrains trials = session.read().inFold(fold);
     int common = Responses.bins(model, trials, binMs);
     BinnedSpikes recorded = new BinnedSpikes(trials, neurons.length, model.tasks(), common, binMs);
     double[] sums = new double[3];

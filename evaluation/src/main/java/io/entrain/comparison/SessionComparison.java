@@ -4,7 +4,6 @@ import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * All that the comparison of a test finds in one session.
@@ -30,13 +29,12 @@ public record SessionComparison(
       int binMs, int fold, int heldOutFold, int controlTasks, List<Stimulation> stimulations, Optional<ComparedRates.Bins> bins) {
     /** The comparison of a session that has this denoised baseline. */
     public ComparedSessions.Step<SessionComparison> with(Optional<SessionBaseline> denoised) {
-      Predicate<SpikeTrains.Trial> control = trial -> trial.task() < controlTasks;
       return (part, model, recorded) -> new SessionComparison(
-          responses(part, model.select(control), recorded.select(control), denoised),
+          responses(part, model.firstTasks(controlTasks), recorded.firstTasks(controlTasks), denoised),
           stimulations.isEmpty() ? List.of() : StimulationEffect.of(model, recorded, fold, part.stimulations(stimulations)),
           Runaways.of(part.neurons(), model, recorded), bins.map(rows -> ComparedRates.of(model, recorded, heldOutFold, rows)),
           bins.filter(_ -> heldOutFold > 0).map(rows -> SplitPsths.of(model, recorded, heldOutFold, rows)),
-          drift(recorded.select(control)));
+          drift(recorded.firstTasks(controlTasks)));
     }
 
     private Optional<Drift> drift(SpikeTrains recorded) {

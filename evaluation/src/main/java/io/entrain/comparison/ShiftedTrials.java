@@ -98,9 +98,7 @@ public record ShiftedTrials(
     double[] shiftedMs = Arrays.stream(response.beginMs).map(beginMs -> beginMs + laterMs).toArray();
     List<SessionTrials> aligned = sessions.stream().map(
         session -> new SessionTrials(
-            session.part(),
-            () -> session.read().select(trial -> trial.task() < shiftedMs.length && (fold == 0 || trial.fold() == fold - 1))
-                .window(response.beginMs, response.durationMs)))
+            session.part(), () -> session.read().firstTasks(shiftedMs.length).inFold(fold).window(response.beginMs, response.durationMs)))
         .toList();
     return psths(simulated.window(shiftedMs, response.durationMs)).detailedScore(aligned, fold);
   }

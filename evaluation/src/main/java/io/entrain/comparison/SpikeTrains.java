@@ -162,6 +162,31 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     return new SpikeTrains(neurons, periodMs, binMs, antithetic, trials.stream().filter(chosen).toList());
   }
 
+  /** Every second trial of each task, beginning with its first one ({@code parity} 0) or its second one (1). */
+  SpikeTrains half(int parity) {
+    int[] seen = new int[tasks()];
+    return select(trial -> seen[trial.task]++ % 2 == parity);
+  }
+
+  public SpikeTrains ofTask(int task) {
+    return select(trial -> trial.task == task);
+  }
+
+  /** The trials of so many tasks. Those without a stimulation come first. */
+  public SpikeTrains firstTasks(int count) {
+    return select(trial -> trial.task < count);
+  }
+
+  /** The trials of a fold, which counts from 1; all trials if it is 0. There may be none. */
+  public SpikeTrains inFold(int fold) {
+    return select(trial -> fold == 0 || trial.fold == fold - 1);
+  }
+
+  /** The trials outside of a fold, which counts from 1; all trials if it is 0. */
+  public SpikeTrains withoutFold(int fold) {
+    return select(trial -> trial.fold != fold - 1);
+  }
+
   /** The same trials with other numbers of tasks. */
   public SpikeTrains withTasks(IntUnaryOperator taskOf) {
     return new SpikeTrains(
@@ -255,13 +280,13 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
   }
 
   /**
-   * The trials of a fold, which counts from 1.
+   * As {@link #inFold}, for a fold that the user has named.
    *
-   * @throws ConfigException if there are none
+   * @throws ConfigException if it has no trials
    */
   SpikeTrains ofFold(int fold) {
-    SpikeTrains own = select(trial -> trial.fold() == fold - 1);
-    if (own.trials.isEmpty()) {
+    SpikeTrains own = inFold(fold);
+    if (fold > 0 && own.trials.isEmpty()) {
       long folds = trials.stream().mapToInt(Trial::fold).distinct().count();
       throw new ConfigException("--fold " + fold + ": the recording has " + folds + (folds == 1 ? " fold" : " folds"));
     }

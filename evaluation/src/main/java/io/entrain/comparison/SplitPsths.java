@@ -9,11 +9,8 @@ import io.entrain.recording.SmoothingKernel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
@@ -31,16 +28,8 @@ public record SplitPsths(float[][][] modelHz, float[][][] heldOutHz, float[][][]
 
   /** {@code heldOutFold}: from 1. The smoothing of the bins is not applied. */
   static SplitPsths of(SpikeTrains model, SpikeTrains recorded, int heldOutFold, ComparedRates.Bins bins) {
-    Set<SpikeTrains.Trial> odd = Collections.newSetFromMap(new IdentityHashMap<>());
-    SpikeTrains training = recorded.select(trial -> trial.fold() != heldOutFold - 1);
-    int[] seen = new int[recorded.tasks()];
-    for (SpikeTrains.Trial trial : training.trials()) {
-      if (seen[trial.task()]++ % 2 == 0) {
-        odd.add(trial);
-      }
-    }
-    List<SpikeTrains> groups =
-        List.of(model, recorded.ofFold(heldOutFold), training.select(odd::contains), training.select(trial -> !odd.contains(trial)));
+    SpikeTrains training = recorded.withoutFold(heldOutFold);
+    List<SpikeTrains> groups = List.of(model, recorded.ofFold(heldOutFold), training.half(0), training.half(1));
     ComparedRates.Bins raw = new ComparedRates.Bins(bins.rows(), bins.rowMs(), SmoothingKernel.NONE);
     return ofTables(table -> ComparedRates.psths(groups.get(table), model.tasks(), raw));
   }

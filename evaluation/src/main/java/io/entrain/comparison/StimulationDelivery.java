@@ -20,8 +20,8 @@ public record StimulationDelivery(Dose dose, OptionalDouble current, boolean ext
   static StimulationDelivery of(List<Stimulation> conditions, boolean extrapolated, SpikeTrains recorded) {
     List<Estimate> changesHz = new ArrayList<>();
     for (Stimulation condition : conditions) {
-      WindowRates with = new WindowRates(recorded, condition.task(), condition, _ -> true);
-      WindowRates without = new WindowRates(recorded, condition.undisturbed(), condition, _ -> true);
+      WindowRates with = WindowRates.with(condition, recorded);
+      WindowRates without = WindowRates.without(condition, recorded);
       int[] own = condition.neurons().stream().filter(neuron -> Double.isFinite(with.meanHz(neuron) + without.meanHz(neuron))).toArray();
       double changeHz = Arrays.stream(own).mapToDouble(neuron -> with.meanHz(neuron) - without.meanHz(neuron)).sum();
       changesHz.add(new Estimate(changeHz, StrictMath.hypot(with.errorOfSumHz(own), without.errorOfSumHz(own))));

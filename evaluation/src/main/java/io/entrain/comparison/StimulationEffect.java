@@ -1,6 +1,5 @@
 package io.entrain.comparison;
 
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -85,16 +83,16 @@ public record StimulationEffect(
   public static List<StimulationEffect> of(SpikeTrains model, SpikeTrains recorded, int heldOutFold, List<Stimulation> stimulations) {
     Map<String, List<Stimulation>> byName = new LinkedHashMap<>();
     stimulations.forEach(each -> byName.computeIfAbsent(each.name(), _ -> new ArrayList<>()).add(each));
-    Predicate<Trial> heldOut = trial -> heldOutFold == 0 || trial.fold() == heldOutFold - 1;
-    CommonFactor baseline = new CommonFactor(heldOutFold == 0 ? recorded : recorded.select(heldOut.negate()), stimulations);
+    SpikeTrains heldOut = recorded.inFold(heldOutFold);
+    CommonFactor baseline = new CommonFactor(recorded.withoutFold(heldOutFold), stimulations);
     List<StimulationEffect> effects = new ArrayList<>();
     byName.forEach((name, conditions) -> {
       List<Change> changes = new ArrayList<>();
       int trials = 0;
       double errorHz = 0;
       for (Stimulation condition : conditions) {
-        WindowRates stimulated = new WindowRates(recorded, condition.task(), condition, condition.learned() ? heldOut : _ -> true);
-        WindowRates undisturbed = new WindowRates(recorded, condition.undisturbed(), condition, heldOut);
+        WindowRates stimulated = WindowRates.with(condition, condition.learned() ? heldOut : recorded);
+        WindowRates undisturbed = WindowRates.without(condition, heldOut);
         if (stimulated.trials() > 0 && undisturbed.trials() > 0) {
           trials += stimulated.trials();
           List<Change> own = changes(model, condition, stimulated, undisturbed, baseline.changesHz(condition));
@@ -139,8 +137,8 @@ public record StimulationEffect(
 
   private static List<Change> changes(
       SpikeTrains model, Stimulation condition, WindowRates stimulated, WindowRates undisturbed, double[] baselineHz) {
-    WindowRates with = new WindowRates(model, condition.task(), condition, _ -> true);
-    WindowRates without = new WindowRates(model, condition.undisturbed(), condition, _ -> true);
+    WindowRates with = WindowRates.with(condition, model);
+    WindowRates without = WindowRates.without(condition, model);
     if (with.trials() == 0 || without.trials() == 0) {
       throw new ConfigException("the network has no trials with stimulation " + condition.name() + "; test it again with --spikes all");
     }

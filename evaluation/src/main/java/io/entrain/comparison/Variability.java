@@ -46,7 +46,7 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
 
   /** Measures a session. Empty if no trials are held out, if no neuron counts, or if there are too few trials. */
   static Optional<Variability> of(SpikeTrains model, SpikeTrains recorded, int heldOutFold) {
-    SpikeTrains fitted = recorded.select(trial -> trial.fold() != heldOutFold - 1);
+    SpikeTrains fitted = recorded.withoutFold(heldOutFold);
     int[] neurons = heldOutFold == 0 ? new int[0] : active(fitted, recorded, model.neurons());
     if (neurons.length == 0) {
       return Optional.empty();

@@ -6,22 +6,27 @@ import io.entrain.recording.Stimulation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The rates of all neurons in some trials of a task, in a period. They are NaN where a neuron was not observed. */
+/** The rates of all neurons in some trials, in a period. They are NaN where a neuron was not observed. */
 public final class WindowRates {
   private final List<double[]> trialsHz = new ArrayList<>();
   private final List<Estimate> meansHz;
 
-  WindowRates(SpikeTrains spikes, int task, Stimulation stimulation, Predicate<Trial> chosen) {
-    this(spikes, task, stimulation.fromMs(), stimulation.toMs(), chosen);
+  /** The rates in the trials with a stimulation, while it lasts. */
+  static WindowRates with(Stimulation stimulation, SpikeTrains spikes) {
+    return new WindowRates(spikes.ofTask(stimulation.task()), stimulation.fromMs(), stimulation.toMs());
   }
 
-  public WindowRates(SpikeTrains spikes, int task, double fromMs, double toMs, Predicate<Trial> chosen) {
+  /** The rates at the same time in the undisturbed trials of its condition. */
+  static WindowRates without(Stimulation stimulation, SpikeTrains spikes) {
+    return new WindowRates(spikes.ofTask(stimulation.undisturbed()), stimulation.fromMs(), stimulation.toMs());
+  }
+
+  public WindowRates(SpikeTrains spikes, double fromMs, double toMs) {
     double seconds = (toMs - fromMs) / 1000;
-    for (Trial trial : spikes.select(chosen.and(each -> each.task() == task)).trials()) {
+    for (Trial trial : spikes.trials()) {
       double[] own = new double[spikes.neurons()];
       for (int spike = 0; spike < trial.neurons().length; spike++) {
         boolean during = trial.timesMs()[spike] >= fromMs && trial.timesMs()[spike] < toMs;

@@ -54,7 +54,7 @@ public record ConnectivityTasks(TaskRecording recording, int heldOutFold, List<S
   public Result score(int task, RecordingFile opened) {
     Session session = sessions.get(task);
     int controls = opened.session().undisturbedTasks();
-    SpikeTrains trials = opened.trials(heldOutFold).get(session.index).read().select(trial -> trial.task() < controls);
+    SpikeTrains trials = opened.trials(heldOutFold).get(session.index).read().firstTasks(controls);
     return new Result(
         Optional.of(new HeldOutTrials(trials, heldOutFold)).filter(HeldOutTrials::exist)
             .map(heldOut -> heldOut.score(session.tauMs, session.couplings, session.weights)));

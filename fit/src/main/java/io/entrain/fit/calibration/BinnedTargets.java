@@ -90,7 +90,7 @@ final class BinnedTargets {
     double[] errors = new double[neurons];
     for (int task = 0; task < ratesHz.length; task++) {
       int own = task;
-      List<SpikeTrains.Trial> trials = simulated.select(trial -> trial.task() == own).trials();
+      List<SpikeTrains.Trial> trials = simulated.ofTask(own).trials();
       double[][] first = psthHz(half(trials, 0));
       double[][] second = psthHz(half(trials, 1));
       for (int i = 0; i < neurons; i++) {

@@ -143,7 +143,7 @@ public final class Calibration {
     SpikeTrains spikes = SpikeTrains.of(simulated, network.config()).ofNeurons(trained);
     int undisturbed = draft.controlRates().conditions();
     PilotErrors errors = PilotErrors.of(spikes, draft.rates(), network.stimulations(), draft.binMs(), draft.afterMs());
-    return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.select(trial -> trial.task() < undisturbed), recorded)))
+    return variability.map(recorded -> errors.with(VariabilityErrors.of(spikes.firstTasks(undisturbed), recorded)))
         .orElse(errors);
   }
 

@@ -64,7 +64,7 @@ public record PilotErrors(
    */
   static PilotErrors of(SpikeTrains spikes, RateTable targets, List<Stimulation> stimulations, double binMs, double afterMs) {
     RateTable control = targets.firstConditions(targets.conditions() - stimulations.size());
-    SpikeTrains controlTrials = spikes.select(trial -> trial.task() < control.conditions());
+    SpikeTrains controlTrials = spikes.firstTasks(control.conditions());
     RateTable controlExcess = ResponseEstimate.excess(controlTrials, control, binMs, afterMs);
     List<RateTable> excess = new ArrayList<>(List.of(controlExcess));
     for (Stimulation stimulation : stimulations) {

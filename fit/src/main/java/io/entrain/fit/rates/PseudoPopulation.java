@@ -69,7 +69,7 @@ final class PseudoPopulation {
   private static Member member(TrainingTrials session, int controls) {
     SpikeTrains trials = session.readWithPredicted();
     List<Integer> rare = Arrays.stream(session.part().tasks()).filter(task -> task < controls)
-        .filter(task -> trials.select(trial -> trial.task() == task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
+        .filter(task -> trials.ofTask(task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
     return new Member(session, trials.binMs(), rare);
   }
 
@@ -129,7 +129,7 @@ final class PseudoPopulation {
   /** Reads the training trials of the first {@code tasks} tasks of the recording. They get its own numbers of tasks. */
   SpikeTrains trials(int tasks) {
     List<SpikeTrains> sessions = members.stream()
-        .map(one -> one.trials.readWithPredicted().select(trial -> trial.task() < tasks).withTasks(part::ownTask))
+        .map(one -> one.trials.readWithPredicted().firstTasks(tasks).withTasks(part::ownTask))
         .toList();
     SpikeTrains first = sessions.getFirst();
     return sessions.size() == 1
@@ -140,7 +140,7 @@ final class PseudoPopulation {
   }
 
   private Stream<Trial> pseudoTrials(List<SpikeTrains> sessions, int task) {
-    List<SpikeTrains> own = sessions.stream().map(session -> session.select(trial -> trial.task() == task)).toList();
+    List<SpikeTrains> own = sessions.stream().map(session -> session.ofTask(task)).toList();
     return IntStream.range(0, own.stream().mapToInt(session -> session.trials().size()).max().orElse(0))
         .mapToObj(index -> pseudoTrial(own, task, index));
   }

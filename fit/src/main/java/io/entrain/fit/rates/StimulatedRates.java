@@ -31,7 +31,7 @@ public final class StimulatedRates {
    * @param expected a table with one condition, like the result
    */
   public static RateTable excess(SpikeTrains trials, Stimulation stimulation, RateTable expected, double binMs) {
-    SpikeTrains stimulated = trials.select(trial -> trial.task() == stimulation.task()).withTasks(_ -> 0);
+    SpikeTrains stimulated = trials.ofTask(stimulation.task()).withTasks(_ -> 0);
     double[][] rawHz = ResponseEstimate.unfilteredExcess(stimulated, expected, binMs).toMatrix();
     int bins = expected.bins();
     int first = stimulation.firstRow(binMs, bins);
@@ -56,7 +56,7 @@ public final class StimulatedRates {
   static RateTable denoisedEffect(SpikeTrains trials, Stimulation stimulation, RateTable control, double binMs) {
     int first = stimulation.firstRow(binMs, control.bins());
     int end = stimulation.endRow(binMs, control.bins());
-    List<SpikeTrains.Trial> stimulated = trials.select(trial -> trial.task() == stimulation.task()).trials();
+    List<SpikeTrains.Trial> stimulated = trials.ofTask(stimulation.task()).trials();
     if (stimulated.isEmpty()) {
       return control.withValues((_, _, _) -> 0);
     }
