@@ -72,6 +72,19 @@ public final class Vectors {
     return quotients;
   }
 
+  /** A new array with {@code x - y}. */
+  public static double[] difference(double[] x, double[] y) {
+    double[] difference = x.clone();
+    addScaled(difference, y, -1);
+    return difference;
+  }
+
+  /** A new array with the deviations from the mean. */
+  public static double[] centred(double[] values) {
+    double mean = mean(values);
+    return Arrays.stream(values).map(value -> value - mean).toArray();
+  }
+
   /** The first {@code count} rows, one after the other. They must be equally long. */
   public static double[] concatenate(double[][] rows, int count) {
     int length = rows[0].length;

@@ -3,8 +3,10 @@ package io.entrain.comparison;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
+import io.entrain.training.TrialBatch;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * and changes of the other bins are scaled to this number.
  */
 final class BinnedSpikes {
+  private final SpikeTrains spikes;
   private final int neurons;
+  private final int bins;
+  private final double binMs;
   private final int[] trials;
   /** Number of trials in which each bin of a series was observed. */
   private final int[][] observed;
@@ -39,7 +44,10 @@ final class BinnedSpikes {
   }
 
   private BinnedSpikes(SpikeTrains spikes, int neurons, int tasks, int bins, double binMs, boolean withNoise) {
+    this.spikes = spikes;
     this.neurons = neurons;
+    this.bins = bins;
+    this.binMs = binMs;
     observed = Parallel.map(tasks, task -> spikes.ofTask(task).observedTrials(bins, binMs)).stream()
         .flatMap(ofTask -> Arrays.stream(ofTask, 0, neurons)).toArray(int[][]::new);
     trials = Arrays.stream(observed).mapToInt(ofBins -> Arrays.stream(ofBins).min().orElse(0)).toArray();
@@ -54,13 +62,13 @@ final class BinnedSpikes {
       List<Trial> own = spikes.ofTask(task).trials();
       for (int index = 0; index < own.size(); index++) {
         Trial trial = own.get(index);
-        count(trial, counts, binMs, spikes.binMs());
-        addTo(sums, trial, counts, binMs);
+        count(trial, counts);
+        addTo(sums, trial, counts);
         if (withNoise) {
-          addChanges(trial, counts, binMs);
+          addChanges(trial, counts);
         }
         if (halfSums != null && index % 2 == 1) {
-          addTo(halfSums, trial, counts, binMs);
+          addTo(halfSums, trial, counts);
         }
       }
     });
@@ -81,33 +89,33 @@ final class BinnedSpikes {
   }
 
   /** Fills {@code counts} with those of each neuron and bin in a trial. */
-  void count(Trial trial, double[][] counts, double binMs, double recordedBinMs) {
+  void count(Trial trial, double[][] counts) {
     for (double[] ofNeuron : counts) {
       Arrays.fill(ofNeuron, 0);
     }
     for (int spike = 0; spike < trial.neurons().length; spike++) {
       if (trial.neurons()[spike] < neurons) {
-        add(trial.timesMs()[spike], trial.count(spike), recordedBinMs, counts[trial.neurons()[spike]], binMs);
+        add(trial.timesMs()[spike], trial.count(spike), counts[trial.neurons()[spike]]);
       }
     }
   }
 
-  private void addTo(double[][] totals, Trial trial, double[][] counts, double binMs) {
+  private void addTo(double[][] totals, Trial trial, double[][] counts) {
     for (int neuron = 0; neuron < neurons; neuron++) {
       double[] sum = totals[trial.task() * neurons + neuron];
       double[] ofNeuron = counts[neuron];
-      int end = trial.endBin(neuron, binMs, sum.length);
+      int end = trial.endBin(neuron, binMs, bins);
       for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
         sum[bin] += ofNeuron[bin];
       }
     }
   }
 
-  private void addChanges(Trial trial, double[][] counts, double binMs) {
-    double[] changes = new double[counts.length == 0 ? 0 : counts[0].length];
+  private void addChanges(Trial trial, double[][] counts) {
+    double[] changes = new double[bins];
     for (int neuron = 0; neuron < neurons; neuron++) {
       int series = trial.task() * neurons + neuron;
-      int end = trial.endBin(neuron, binMs, changes.length);
+      int end = trial.endBin(neuron, binMs, bins);
       Arrays.fill(changes, 0);
       for (int bin = trial.firstBin(neuron, binMs); bin < end; bin++) {
         double count = counts[neuron][bin];
@@ -129,18 +137,18 @@ final class BinnedSpikes {
    * Adds spikes to bins. Those that were recorded in a longer or shorter bin around {@code timeMs} are divided in proportion to time. No
    * single spike lies on an edge: {@link SpikeTrains#read} has moved it into its bin.
    */
-  private static void add(double timeMs, double count, double recordedBinMs, double[] bins, double binMs) {
-    double from = (timeMs - recordedBinMs / 2) / binMs;
-    double to = (timeMs + recordedBinMs / 2) / binMs;
+  private void add(double timeMs, double count, double[] counts) {
+    double from = (timeMs - spikes.binMs() / 2) / binMs;
+    double to = (timeMs + spikes.binMs() / 2) / binMs;
     int bin = (int) from;
     if (to <= bin + 1) {
-      if (bin < bins.length) {
-        bins[bin] += count;
+      if (bin < bins) {
+        counts[bin] += count;
       }
       return;
     }
-    for (; bin < Math.min(to, bins.length); bin++) {
-      bins[bin] += count * (Math.min(to, bin + 1) - Math.max(from, bin)) / (to - from);
+    for (; bin < Math.min(to, bins); bin++) {
+      counts[bin] += count * (Math.min(to, bin + 1) - Math.max(from, bin)) / (to - from);
     }
   }
 
@@ -178,8 +186,23 @@ final class BinnedSpikes {
     return Vectors.dot(x, y) / x.length;
   }
 
-  int series() {
-    return sums.length;
+  /** The trials that were counted. */
+  SpikeTrains spikes() {
+    return spikes;
+  }
+
+  int bins() {
+    return bins;
+  }
+
+  /** The series with several trials. */
+  IntStream repeatedSeries() {
+    return IntStream.range(0, sums.length).filter(this::repeated);
+  }
+
+  /** Number of spikes in each bin, on average over the trials. */
+  double[] mean(int series) {
+    return Vectors.divided(sums[series], trials[series]);
   }
 
   int trials(int series) {
@@ -196,10 +219,29 @@ final class BinnedSpikes {
     return sums[series];
   }
 
-  /** The deviation of a count from the mean of its bin, scaled so that the squares of all trials add up to the variance of this mean. */
-  double deviationOfMean(double count, int series, int bin) {
-    double own = observed[series][bin];
-    return repeated(series) ? (count - sums[series][bin] / trials[series]) / Math.sqrt(own * (own - 1)) : 0;
+  /**
+   * What each trial of a task adds to twice the mean product of the response of each neuron with a time course, {@code [neuron][trial]}.
+   * The squares of the terms of all trials add up to the variance of this product. The first trial of an antithetic pair has both terms.
+   */
+  double[][] influences(int task, double[][] courses) {
+    List<Trial> own = spikes.ofTask(task).trials();
+    double[][] terms = new double[neurons][own.size()];
+    double[][] counts = new double[neurons][bins];
+    for (int index = 0; index < own.size(); index++) {
+      Trial trial = own.get(index);
+      boolean secondOfPair = spikes.antithetic() && index / TrialBatch.PAIR_DISTANCE % 2 == 1;
+      int first = secondOfPair ? index - TrialBatch.PAIR_DISTANCE : index;
+      count(trial, counts);
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        int series = task * neurons + neuron;
+        for (int bin = trial.firstBin(neuron, binMs); repeated(series) && bin < trial.endBin(neuron, binMs, bins); bin++) {
+          double inBin = observed[series][bin];
+          double deviation = (counts[neuron][bin] - sums[series][bin] / trials[series]) / Math.sqrt(inBin * (inBin - 1));
+          terms[neuron][first] += 2 * deviation * courses[neuron][bin] / bins;
+        }
+      }
+    }
+    return terms;
   }
 
   /** Variance of the mean over the trials. */

@@ -30,21 +30,20 @@ public record ComparedResponses(
    */
   public static ComparedResponses of(SpikeTrains model, SpikeTrains recorded, double binMs, int heldOutFold, Baselines baselines) {
     SpikeTrains scoredTrials = recorded.ofFold(heldOutFold);
-    Responses all = Responses.of(model, recorded, binMs);
-    Responses scored = heldOutFold == 0 ? all : all.with(scoredTrials, binMs);
-    Function<SpikeTrains, ResponseVariances> variances =
-        trials -> ResponseVariances.of(all.with(trials, binMs), new PairedDifference.Trials(model, trials, 0), Baselines.NONE, binMs);
     SpikeTrains fitted = recorded.withoutFold(heldOutFold);
+    Responses all = Responses.of(model, recorded, binMs);
+    Responses scored = heldOutFold == 0 ? all : all.with(scoredTrials);
+    Function<SpikeTrains, ResponseVariances> variances = trials -> ResponseVariances.of(all.with(trials), Baselines.NONE, 0);
     SequencedMap<String, ResponseVariances> groups = new LinkedHashMap<>();
     if (heldOutFold > 0) {
       groups.put("fitted", variances.apply(fitted));
     }
-    PairedDifference.Trials paired = new PairedDifference.Trials(model, scoredTrials, heldOutFold == 0 ? 0 : fitted.trials().size());
-    groups.put(heldOutFold == 0 ? "all" : VarianceShare.HELD_OUT, ResponseVariances.of(scored, paired, baselines, binMs));
+    ResponseVariances ofScored = ResponseVariances.of(scored, baselines, heldOutFold == 0 ? 0 : fitted.trials().size());
+    groups.put(heldOutFold == 0 ? "all" : VarianceShare.HELD_OUT, ofScored);
     Map<Integer, ResponseVariances> folds = new LinkedHashMap<>();
     fitted.trials().forEach(trial -> folds.computeIfAbsent(trial.fold(), fold -> variances.apply(fitted.ofFold(fold + 1))));
     return new ComparedResponses(
-        Comparison.of(model, recorded, scored, baselines, spread(folds)), MeanRates.of(all, binMs),
+        Comparison.of(recorded, scored, NeuronVariances.of(ofScored, all.neurons()), spread(folds)), MeanRates.of(all),
         Variability.of(model, recorded, heldOutFold), groups, folds);
   }
 
@@ -54,11 +53,13 @@ public record ComparedResponses(
       return parts.getFirst();
     }
     Map<Integer, ResponseVariances> folds = joinVariances(sessions, parts.stream().map(part -> part.folds).toList());
+    SequencedMap<String, ResponseVariances> groups = joinVariances(sessions, parts.stream().map(part -> part.groups).toList());
+    NeuronVariances variances = NeuronVariances.of(groups.lastEntry().getValue(), sessions.neurons());
     return new ComparedResponses(
-        Comparison.join(sessions, parts.stream().map(part -> part.comparison).toList(), spread(folds)),
+        Comparison.join(sessions, parts.stream().map(part -> part.comparison).toList(), variances, spread(folds)),
         new MeanRates(sessions.join(parts, part -> part.rates.modelHz()), sessions.join(parts, part -> part.rates.recordedHz())),
         Variability.mean(parts.stream().flatMap(part -> part.variability.stream()).toList()),
-        joinVariances(sessions, parts.stream().map(part -> part.groups).toList()), folds);
+        groups, folds);
   }
 
   private static <K> SequencedMap<K, ResponseVariances> joinVariances(

@@ -4,8 +4,6 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * A network compared with a recording of the same neurons and tasks. The arrays have one value per neuron, averaged over tasks; NaN if it
@@ -26,46 +24,30 @@ public record Comparison(
     NeuronVariances variances,
     double spread) {
   /** {@code responses}: those of the network and of the scored trials. */
-  static Comparison of(SpikeTrains model, SpikeTrains recorded, Responses responses, Baselines baselines, double spread) {
+  static Comparison of(SpikeTrains recorded, Responses responses, NeuronVariances variances, double spread) {
     BinnedSpikes ofModel = responses.model();
     BinnedSpikes ofRecording = responses.recorded();
-    List<SpikeStatistics> statistics = Parallel.map(List.of(model, recorded), SpikeStatistics::of);
+    List<SpikeStatistics> statistics = Parallel.map(List.of(ofModel.spikes(), recorded), SpikeStatistics::of);
     return new Comparison(
         statistics.getFirst(),
         statistics.getLast(),
-        ofNeurons(responses, series -> BinnedSpikes.correlation(ofModel.sum(series), ofRecording.sum(series))),
-        ofNeurons(
-            responses, series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),
-        ofNeurons(responses, series -> recorded.binned() ? Double.NaN : bitsPerSpike(ofModel, ofRecording, series)),
-        NeuronVariances.of(responses, baselines), spread);
+        responses.meanOverTasks(series -> BinnedSpikes.correlation(ofModel.sum(series), ofRecording.sum(series))),
+        responses.meanOverTasks(series -> Math.sqrt(Math.clamp(ofRecording.signalVariance(series) / ofRecording.variance(series), 0, 1))),
+        responses.meanOverTasks(series -> recorded.binned() ? Double.NaN : bitsPerSpike(ofModel, ofRecording, series)),
+        variances, spread);
   }
 
-  static Comparison join(NeuronSets sessions, List<Comparison> parts, double spread) {
-    List<NeuronVariances> variances = parts.stream().map(Comparison::variances).toList();
+  static Comparison join(NeuronSets sessions, List<Comparison> parts, NeuronVariances variances, double spread) {
     return new Comparison(
         SpikeStatistics.join(sessions, parts.stream().map(Comparison::model).toList()),
         SpikeStatistics.join(sessions, parts.stream().map(Comparison::recorded).toList()), sessions.join(parts, Comparison::correlation),
         sessions.join(parts, Comparison::ceiling), sessions.join(parts, Comparison::bitsPerSpike),
-        new NeuronVariances(
-            sessions.join(variances, NeuronVariances::explainable), sessions.join(variances, NeuronVariances::byNetwork),
-            sessions.join(variances, NeuronVariances::byMean), sessions.join(variances, NeuronVariances::byBaseline)),
-        spread);
+        variances, spread);
   }
 
   /** Share of the explainable variance of the response of each neuron that the network explains; NaN if noise hides all variance. */
   public double[] explained() {
     return variances.sharesOfNetwork();
-  }
-
-  private static double[] ofNeurons(Responses responses, IntToDoubleFunction ofSeries) {
-    return IntStream.range(0, responses.neurons())
-        .mapToDouble(
-            neuron -> IntStream.range(0, responses.tasks())
-                .mapToDouble(task -> ofSeries.applyAsDouble(task * responses.neurons() + neuron))
-                .filter(value -> !Double.isNaN(value))
-                .average()
-                .orElse(Double.NaN))
-        .toArray();
   }
 
   /**

@@ -74,11 +74,11 @@ public record Drift(
       double[][] deviations = new double[trials.size()][neurons];
       for (int i = 0; i < deviations.length; i++) {
         Trial trial = trials.get(i);
-        totals.count(trial, counts, periodMs, recorded.binMs());
+        totals.count(trial, counts);
         for (int neuron = 0; neuron < neurons; neuron++) {
           int series = trial.task() * neurons + neuron;
           if (totals.repeated(series) && trial.observes(neuron, 0, periodMs)) {
-            deviations[i][neuron] = counts[neuron][0] - totals.sum(series)[0] / totals.trials(series);
+            deviations[i][neuron] = counts[neuron][0] - totals.mean(series)[0];
           }
         }
         if (i >= lag) {

@@ -119,8 +119,7 @@ public final class MeanOfOtherTrials implements Baseline {
       SpikeTrains own = trials.select(trial -> trial.fold() == fold);
       Sums fine = BinnedSpikes.sums(own, trials.neurons(), tasks, bins * parts, fineMs);
       BinnedSpikes judged = new BinnedSpikes(own, trials.neurons(), tasks, bins, binMs);
-      int[] scored = IntStream.range(0, judged.series()).filter(series -> all.trials()[series] > fine.trials()[series])
-          .filter(judged::repeated).toArray();
+      int[] scored = judged.repeatedSeries().filter(series -> all.trials()[series] > fine.trials()[series]).toArray();
       Parallel.forEach(errors.length, width -> errors[width] += error(smoothings.get(width), all, fine, judged, scored));
       explainable += Arrays.stream(scored).mapToDouble(judged::signalVariance).sum();
     }

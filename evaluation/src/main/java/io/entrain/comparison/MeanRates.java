@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -12,23 +13,14 @@ public record MeanRates(double[] modelHz, double[] recordedHz) {
   private static final double MIN_DIFFERENCE_HZ = 1.5;
 
   /** Averages over the tasks in which a neuron was observed. Each task counts equally, because the network has as many trials of each. */
-  static MeanRates of(Responses responses, double binMs) {
-    int neurons = responses.neurons();
-    int tasks = responses.tasks();
-    BinnedSpikes ofModel = responses.model();
-    BinnedSpikes ofRecording = responses.recorded();
-    int bins = ofModel.sum(0).length;
-    MeanRates rates = new MeanRates(new double[neurons], new double[neurons]);
-    for (int neuron = 0; neuron < neurons; neuron++) {
-      int[] series = IntStream.iterate(neuron, one -> one + neurons).limit(tasks).filter(one -> ofRecording.trials(one) > 0).toArray();
-      rates.modelHz[neuron] = meanCount(ofModel, series) * 1000 / (bins * binMs);
-      rates.recordedHz[neuron] = meanCount(ofRecording, series) * 1000 / (bins * binMs);
-    }
-    return rates;
+  static MeanRates of(Responses responses) {
+    return new MeanRates(ratesHz(responses, responses.model()), ratesHz(responses, responses.recorded()));
   }
 
-  private static double meanCount(BinnedSpikes sums, int[] series) {
-    return Arrays.stream(series).mapToDouble(one -> Arrays.stream(sums.sum(one)).sum() / sums.trials(one)).sum() / series.length;
+  private static double[] ratesHz(Responses responses, BinnedSpikes counts) {
+    double[] meanCounts = responses.meanOverTasks(
+        series -> responses.recorded().trials(series) > 0 ? Vectors.sum(counts.sum(series)) / counts.trials(series) : Double.NaN);
+    return Arrays.stream(meanCounts).map(count -> count * 1000 / (counts.bins() * responses.binMs())).toArray();
   }
 
   /** The neurons whose rate in the network is far off; counted from 0, the worst one first. */

@@ -1,8 +1,6 @@
 package io.entrain.comparison;
 
 import java.util.Arrays;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * The variance of the recorded response of each neuron, summed over the tasks with several trials, and what explains it. In the held-out
@@ -14,19 +12,15 @@ import java.util.stream.IntStream;
  * @param byBaseline variance that the denoised baseline explains, or the mean if there is none
  */
 public record NeuronVariances(double[] explainable, double[] byNetwork, double[] byMean, double[] byBaseline) {
-  static NeuronVariances of(Responses responses, Baselines baselines) {
-    BinnedSpikes recorded = responses.recorded();
-    Baseline judging = baselines.denoised() == null ? baselines.mean() : baselines.denoised();
-    return new NeuronVariances(
-        sums(responses, recorded::signalVariance), sums(responses, responses::explained),
-        sums(responses, series -> recorded.explained(baselines.mean(), series)),
-        sums(responses, series -> recorded.explained(judging, series)));
-  }
-
-  private static double[] sums(Responses responses, IntToDoubleFunction ofSeries) {
-    double[] sums = new double[responses.neurons()];
-    IntStream.range(0, responses.recorded().series()).filter(responses.recorded()::repeated)
-        .forEach(series -> sums[series % sums.length] += ofSeries.applyAsDouble(series));
+  static NeuronVariances of(ResponseVariances scored, int neurons) {
+    NeuronVariances sums = new NeuronVariances(new double[neurons], new double[neurons], new double[neurons], new double[neurons]);
+    for (ResponseVariances.Series series : scored.series()) {
+      int neuron = series.neuron();
+      sums.explainable[neuron] += series.signal();
+      sums.byNetwork[neuron] += series.byNetwork();
+      sums.byMean[neuron] += series.byMean();
+      sums.byBaseline[neuron] += Double.isNaN(series.byDenoised()) ? series.byMean() : series.byDenoised();
+    }
     return sums;
   }
 

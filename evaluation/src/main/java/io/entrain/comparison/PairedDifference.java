@@ -1,13 +1,11 @@
 package io.entrain.comparison;
 
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
-import io.entrain.training.TrialBatch;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How single trials move the difference between the scores of a network and of a baseline, for a neuron in a task.
@@ -29,76 +27,38 @@ record PairedDifference(
   /** For a series without the baseline, or without trials. */
   static final PairedDifference NONE = new PairedDifference(0, new double[0], new double[0], 0, 0, new double[0]);
 
-  /**
-   * The trials behind some {@link Responses}.
-   *
-   * @param training the number of those that the network and the baseline have learned; 0 if it is not known
-   */
-  record Trials(SpikeTrains simulated, SpikeTrains scored, int training) {}
-
-  /** Returns the terms of each series. */
-  static List<PairedDifference> of(Responses responses, Trials trials, Baseline baseline, double binMs) {
-    return Parallel.map(responses.tasks(), task -> ofTask(responses, trials, baseline, binMs, task)).stream().flatMap(List::stream)
+  /** Returns the terms of each series. {@code trainingTrials}: as in {@link ResponseVariances#of}. */
+  static List<PairedDifference> of(Responses responses, Baseline baseline, int trainingTrials) {
+    double trainingNoise = trainingTrials == 0 ? 0 : (double) responses.recorded().spikes().trials().size() / trainingTrials;
+    return Parallel.map(responses.tasks(), task -> ofTask(responses, baseline, trainingNoise, task)).stream().flatMap(List::stream)
         .toList();
   }
 
-  private static List<PairedDifference> ofTask(Responses responses, Trials trials, Baseline baseline, double binMs, int task) {
-    List<Trial> own = trials.scored.ofTask(task).trials();
-    if (own.isEmpty()) { // a pooled session has no baseline in a condition that it lacks
-      return Collections.nCopies(responses.neurons(), NONE);
-    }
-    int firstTrial = trials.scored.firstTasks(task).trials().size();
-    int firstSimulated = trials.simulated.firstTasks(task).trials().size();
-    double trainingNoise = trials.training == 0 ? 0 : (double) trials.scored.trials().size() / trials.training;
-    double[][] simulatedGains = simulatedGains(responses, trials.simulated, binMs, task);
+  private static List<PairedDifference> ofTask(Responses responses, Baseline baseline, double trainingNoise, int task) {
+    BinnedSpikes model = responses.model();
+    BinnedSpikes recorded = responses.recorded();
     int neurons = responses.neurons();
-    int bins = responses.model().sum(0).length;
-    double[][] expected = new double[neurons][];
-    Arrays.setAll(expected, neuron -> baseline.expected(task * neurons + neuron));
-    PairedDifference[] terms = new PairedDifference[neurons];
-    Arrays.setAll(
-        terms, neuron -> new PairedDifference(
-            firstTrial, new double[own.size()], new double[own.size()], trainingNoise, firstSimulated, simulatedGains[neuron]));
-    double[][] counts = new double[neurons][bins];
-    for (int index = 0; index < own.size(); index++) {
-      Trial trial = own.get(index);
-      responses.recorded().count(trial, counts, binMs, trials.scored.binMs());
-      for (int neuron = 0; neuron < neurons; neuron++) {
-        int series = task * neurons + neuron;
-        double meanExpected = Vectors.mean(expected[neuron]);
-        for (int bin = trial.firstBin(neuron, binMs); bin < trial.endBin(neuron, binMs, bins); bin++) {
-          double deviation = responses.recorded().deviationOfMean(counts[neuron][bin], series, bin);
-          double network = responses.model().sum(series)[bin] / responses.model().trials(series);
-          terms[neuron].gain[index] += 2 * deviation * (network - expected[neuron][bin]) / bins;
-          terms[neuron].signal[index] += 2 * deviation * (expected[neuron][bin] - meanExpected) / bins;
-        }
-      }
+    if (recorded.spikes().ofTask(task).trials().isEmpty()) { // a pooled session has no baseline in a condition that it lacks
+      return Collections.nCopies(neurons, NONE);
     }
-    return List.of(terms);
-  }
-
-  /** Returns the terms of the simulated trials of a task, {@code [neuron][trial]}. */
-  private static double[][] simulatedGains(Responses responses, SpikeTrains simulated, double binMs, int task) {
-    List<Trial> own = simulated.ofTask(task).trials();
-    int neurons = responses.neurons();
-    int bins = responses.model().sum(0).length;
-    double[][] gains = new double[neurons][own.size()];
-    double[][] counts = new double[neurons][bins];
-    for (int index = 0; index < own.size(); index++) {
-      boolean secondOfPair = simulated.antithetic() && index / TrialBatch.PAIR_DISTANCE % 2 == 1;
-      int first = secondOfPair ? index - TrialBatch.PAIR_DISTANCE : index;
-      responses.model().count(own.get(index), counts, binMs, simulated.binMs());
-      for (int neuron = 0; neuron < neurons; neuron++) {
-        int series = task * neurons + neuron;
-        for (int bin = 0; bin < bins; bin++) {
-          double deviation = responses.model().deviationOfMean(counts[neuron][bin], series, bin);
-          double network = responses.model().sum(series)[bin] / responses.model().trials(series);
-          double recorded = responses.recorded().sum(series)[bin] / responses.recorded().trials(series);
-          gains[neuron][first] += 2 * deviation * (recorded - network) / bins;
-        }
-      }
+    double[][] beyondBaseline = new double[neurons][];
+    double[][] modulation = new double[neurons][];
+    double[][] missed = new double[neurons][];
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      int series = task * neurons + neuron;
+      double[] expected = baseline.expected(series);
+      beyondBaseline[neuron] = Vectors.difference(model.mean(series), expected);
+      modulation[neuron] = Vectors.centred(expected);
+      missed[neuron] = Vectors.difference(recorded.mean(series), model.mean(series));
     }
-    return gains;
+    double[][] gains = recorded.influences(task, beyondBaseline);
+    double[][] signals = recorded.influences(task, modulation);
+    double[][] simulatedGains = model.influences(task, missed);
+    int firstTrial = recorded.spikes().firstTasks(task).trials().size();
+    int firstSimulated = model.spikes().firstTasks(task).trials().size();
+    return IntStream.range(0, neurons)
+        .mapToObj(neuron -> new PairedDifference(firstTrial, gains[neuron], signals[neuron], trainingNoise, firstSimulated, simulatedGains[neuron]))
+        .toList();
   }
 
   /** The same terms if the trials of other sessions come first. */

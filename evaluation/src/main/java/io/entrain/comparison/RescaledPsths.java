@@ -84,8 +84,8 @@ public final class RescaledPsths {
     int common = Responses.bins(model, trials, binMs);
     BinnedSpikes recorded = new BinnedSpikes(trials, neurons.length, model.tasks(), common, binMs);
     double[] sums = new double[3];
-    IntStream.range(0, recorded.series()).filter(recorded::repeated).forEach(series -> {
-      double[] mean = Arrays.stream(recorded.sum(series)).map(sum -> sum / recorded.trials(series)).toArray();
+    recorded.repeatedSeries().forEach(series -> {
+      double[] mean = recorded.mean(series);
       int simulated = series / neurons.length * model.neurons() + neurons[series % neurons.length];
       double error = error(simulated, mean);
       // The distance of the recording from its own mean is minus the noise of that mean.

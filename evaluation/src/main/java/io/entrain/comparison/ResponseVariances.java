@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The variances of the responses in a group of recorded trials, from which the shares of any set of neurons follow. */
 record ResponseVariances(int trialCount, List<Series> series) {
@@ -20,14 +19,15 @@ record ResponseVariances(int trialCount, List<Series> series) {
     }
   }
 
-  static ResponseVariances of(Responses responses, PairedDifference.Trials trials, Baselines baselines, double binMs) {
+  /** {@code trainingTrials}: the number of those that the network and the baselines have learned; 0 if it is not known. */
+  static ResponseVariances of(Responses responses, Baselines baselines, int trainingTrials) {
     BinnedSpikes recorded = responses.recorded();
     Baseline denoised = baselines.denoised();
     List<PairedDifference> paired = denoised == null
-        ? Collections.nCopies(recorded.series(), PairedDifference.NONE)
-        : PairedDifference.of(responses, trials, denoised, binMs);
+        ? Collections.nCopies(responses.tasks() * responses.neurons(), PairedDifference.NONE)
+        : PairedDifference.of(responses, denoised, trainingTrials);
     return new ResponseVariances(
-        trials.scored().trials().size(), IntStream.range(0, recorded.series()).filter(recorded::repeated).mapToObj(
+        recorded.spikes().trials().size(), recorded.repeatedSeries().mapToObj(
             one -> new Series(
                 one % responses.neurons(), recorded.variance(one), recorded.signalVariance(one), responses.explained(one),
                 recorded.explained(baselines.mean(), one), recorded.explained(denoised, one), paired.get(one)))

@@ -1,22 +1,24 @@
 package io.entrain.comparison;
 
 import io.entrain.config.ConfigException;
+import io.entrain.perturbation.Estimate;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** Binned spikes of a network and of a recording, for the neurons and tasks that both have. */
-record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tasks) {
+record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tasks, double binMs) {
   /** Counts the spikes; {@code binMs}: width of the bins, ms. */
   static Responses of(SpikeTrains model, SpikeTrains recorded, double binMs) {
     int neurons = Math.min(model.neurons(), recorded.neurons());
     int tasks = Math.min(model.tasks(), recorded.tasks());
     int bins = bins(model, recorded, binMs);
     BinnedSpikes ofModel = new BinnedSpikes(model, neurons, tasks, bins, binMs);
-    BinnedSpikes ofRecording = new BinnedSpikes(recorded, neurons, tasks, bins, binMs);
-    for (int series = 0; series < ofRecording.series(); series += neurons) {
-      if (ofModel.trials(series) < 1) {
-        throw new ConfigException("task %d: must have at least one trial of the network".formatted(series / neurons + 1));
+    for (int task = 0; task < tasks; task++) {
+      if (ofModel.trials(task * neurons) < 1) {
+        throw new ConfigException("task %d: must have at least one trial of the network".formatted(task + 1));
       }
     }
-    return new Responses(ofModel, ofRecording, neurons, tasks);
+    return new Responses(ofModel, new BinnedSpikes(recorded, neurons, tasks, bins, binMs), neurons, tasks, binMs);
   }
 
   /** Number of bins that fit into the trials of both. */
@@ -29,8 +31,15 @@ record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tas
   }
 
   /** The same network, compared with other trials of the recording. */
-  Responses with(SpikeTrains trials, double binMs) {
-    return new Responses(model, new BinnedSpikes(trials, neurons, tasks, model.sum(0).length, binMs), neurons, tasks);
+  Responses with(SpikeTrains trials) {
+    return new Responses(model, new BinnedSpikes(trials, neurons, tasks, model.bins(), binMs), neurons, tasks, binMs);
+  }
+
+  /** The mean of a measure of each neuron over the tasks in which it is not NaN. */
+  double[] meanOverTasks(IntToDoubleFunction ofSeries) {
+    return IntStream.range(0, neurons).mapToDouble(
+        neuron -> Estimate.of(IntStream.range(0, tasks).mapToDouble(task -> ofSeries.applyAsDouble(task * neurons + neuron)).toArray()).mean())
+        .toArray();
   }
 
   /** Variance of the recorded response that the network explains, without noise: see {@link io.entrain.metrics.ExplainedVariance}. */

@@ -125,7 +125,7 @@ public record VarianceShare(
       SpikeTrains recorded = session.read();
       int bins = (int) (recorded.periodMs() / binMs + 1e-9);
       BinnedSpikes responses = new BinnedSpikes(recorded, recorded.neurons(), recorded.tasks(), bins, binMs);
-      return IntStream.range(0, responses.series()).filter(responses::repeated)
+      return responses.repeatedSeries()
           .mapToObj(series -> new double[] {responses.signalVariance(series), responses.variance(series)}).toList();
     }).stream().flatMap(List::stream).toList();
     return Share.of(variances.stream().mapToDouble(pair -> pair[0]).toArray(), variances.stream().mapToDouble(pair -> pair[1]).toArray());

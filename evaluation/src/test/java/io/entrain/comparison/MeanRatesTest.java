@@ -20,7 +20,7 @@ class MeanRatesTest {
 
   @Test
   void shouldCountARareConditionAsMuchAsAFrequentOne() {
-    MeanRates rates = MeanRates.of(Responses.of(trials(0, 1), trials(0, 0, 0, 0, 0, 0, 0, 0, 0, 1), 50), 50);
+    MeanRates rates = MeanRates.of(Responses.of(trials(0, 1), trials(0, 0, 0, 0, 0, 0, 0, 0, 0, 1), 50));
     assertThat(rates.recordedHz()[0]).isCloseTo(10, within(1e-9));
     assertThat(rates.modelHz()[0]).isCloseTo(10, within(1e-9));
   }
