@@ -1,6 +1,7 @@
 package io.entrain.analysis;
 
 import io.entrain.linalg.Quantiles;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.random.DrawSequence;
@@ -90,12 +91,9 @@ public record WeightSimilarity(
     int[] targetOf = unchanged.clone();
     for (int first = 0; first < byRate.length; first += EXCHANGING) {
       int count = Math.min(EXCHANGING, byRate.length - first);
-      for (int i = count - 1; i > 0; i--) {
-        int one = byRate[first + i];
-        int other = byRate[first + draws.nextIndex(i + 1)];
-        int target = targetOf[one];
-        targetOf[one] = targetOf[other];
-        targetOf[other] = target;
+      int[] order = draws.nextPermutation(count);
+      for (int i = 0; i < count; i++) {
+        targetOf[byRate[first + i]] = unchanged[byRate[first + order[i]]];
       }
     }
     return targetOf;
@@ -133,8 +131,7 @@ public record WeightSimilarity(
       }
       int[] all = builder.build().toArray();
       int[] onto = neurons.build().toArray();
-      int count = Math.min(MAX_SYNAPSES, all.length);
-      int[] chosen = IntStream.range(0, count).map(i -> (int) ((long) i * all.length / count)).toArray();
+      int[] chosen = Vectors.evenlySpaced(all.length, MAX_SYNAPSES);
       return new Synapses(
           IntStream.of(chosen).map(i -> table.partners()[all[i]]).toArray(),
           IntStream.of(chosen).map(i -> onto[i]).toArray(),

@@ -21,6 +21,7 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.UnitNames;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.parallel.Lazy;
@@ -44,7 +45,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -278,8 +278,7 @@ public final class ReportData {
 
   /** Some of the rows, evenly spread, if there are many. */
   private static AttributeTable thinned(AttributeTable table) {
-    int count = Math.min(table.rows(), MOST_CHANGES);
-    return table.select(IntStream.range(0, count).map(i -> (int) ((long) i * table.rows() / count)).toArray());
+    return table.select(Vectors.evenlySpaced(table.rows(), MOST_CHANGES));
   }
 
   static ObjectNode table(AttributeTable table) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SplitPsths;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.SmoothingKernel;
 import java.util.Arrays;
@@ -47,8 +48,7 @@ final class ResponsesSection {
     int[] ranked = IntStream.range(0, neurons).boxed().sorted(Comparator.comparingDouble(neuron -> -reliabilities[neuron]))
         .limit(Math.max(MIN_NEURONS, reliable)).mapToInt(Integer::intValue).toArray();
     // An even sample, because the most reliable neurons of a large recording would flatter the fit.
-    int count = Math.min(ranked.length, Math.clamp(MAX_BYTES / (2L * tasks * columns), 1, MAX_NEURONS));
-    shown = IntStream.range(0, count).map(index -> ranked[(int) ((long) index * ranked.length / count)]).toArray();
+    shown = Vectors.select(ranked, Vectors.evenlySpaced(ranked.length, Math.clamp(MAX_BYTES / (2L * tasks * columns), 1, MAX_NEURONS)));
     kernel = halves.smoothing(shown);
   }
 

@@ -7,6 +7,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
@@ -121,11 +122,8 @@ final class TestSection {
 
   /** All neurons, or as many as the table can have, at equal distances in the order of {@code values}. */
   private static int[] shown(double[] values) {
-    if (values.length <= MOST_NEURONS) {
-      return IntStream.range(0, values.length).toArray();
-    }
     int[] order = IntStream.range(0, values.length).boxed().sorted(Comparator.comparingDouble(i -> values[i])).mapToInt(i -> i).toArray();
-    return IntStream.range(0, MOST_NEURONS).map(i -> order[(int) ((long) i * values.length / MOST_NEURONS)]).sorted().toArray();
+    return Arrays.stream(Vectors.evenlySpaced(order.length, MOST_NEURONS)).map(i -> order[i]).sorted().toArray();
   }
 
   /** For some neurons: target, mean and standard deviation of the current over trials, and spikes. Times are in ms after the stimulus. */

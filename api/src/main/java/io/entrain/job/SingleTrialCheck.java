@@ -18,18 +18,19 @@ import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.job.Identifiability.CheckpointScore;
 import io.entrain.job.task.ConnectivityTasks;
 import io.entrain.job.task.TaskRecording;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.parallel.Parallel;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.SessionPart;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -78,8 +79,8 @@ record SingleTrialCheck(
               ? "it has a single trial; to hold out a part, list segments of equal length as `trials`, and convert with `folds`"
               : "no trials were held out to compare it with; convert with `folds`, and fit in a new directory");
     }
-    int count = Math.min(sessions.size(), MAX_SESSIONS);
-    List<Integer> sample = IntStream.range(0, count).mapToObj(i -> i * sessions.size() / count).toList();
+    List<Integer> sample = Arrays.stream(Vectors.evenlySpaced(sessions.size(), MAX_SESSIONS)).boxed().toList();
+    int count = sample.size();
     List<CouplingEstimate> couplings = estimates.get()
         .couplings(sample.stream().map(session -> SessionCouplingEstimator.ofControls(sessions.get(session).part())).toList(), reporter);
     List<String> reasons =

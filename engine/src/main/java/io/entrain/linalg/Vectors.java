@@ -1,6 +1,7 @@
 package io.entrain.linalg;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Arithmetic with arrays of numbers. */
 public final class Vectors {
@@ -61,6 +62,12 @@ public final class Vectors {
       selected[i] = values[indices[i]];
     }
     return selected;
+  }
+
+  /** The indices of at most {@code maxCount} elements, at equal distances among so many. */
+  public static int[] evenlySpaced(int elements, int maxCount) {
+    int count = Math.min(elements, maxCount);
+    return IntStream.range(0, count).map(i -> (int) ((long) i * elements / count)).toArray();
   }
 
   /** A new array with each value divided by a number. */

@@ -1,5 +1,7 @@
 package io.entrain.random;
 
+import java.util.stream.IntStream;
+
 /** A sequence of random numbers of different distributions, all from one counter. Not thread-safe; create one where it is needed. */
 public final class DrawSequence {
   private static final double TWO_TO_MINUS_53 = 0x1p-53;
@@ -40,6 +42,18 @@ public final class DrawSequence {
       }
     }
     return (int) (product >>> 32);
+  }
+
+  /** The numbers {@code 0 .. count-1} in random order (Fisher-Yates shuffle). */
+  public int[] nextPermutation(int count) {
+    int[] order = IntStream.range(0, count).toArray();
+    for (int i = count - 1; i > 0; i--) {
+      int other = nextIndex(i + 1);
+      int number = order[i];
+      order[i] = order[other];
+      order[other] = number;
+    }
+    return order;
   }
 
   /** Uniform over [0, 1), 53 bits. */

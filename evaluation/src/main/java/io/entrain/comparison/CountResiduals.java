@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * How the spike counts of some neurons deviate from the mean of their task, in consecutive windows of each trial. Windows in which a neuron
@@ -125,15 +124,6 @@ public record CountResiduals(FactorAnalysis residuals, double[] means, double[] 
 
   int samples() {
     return residuals.standardised()[0].length;
-  }
-
-  /** The noise correlation of each pair of at most this number of evenly spaced neurons. */
-  double[] noiseCorrelations(int maxNeurons) {
-    double[][] standardised = residuals.standardised();
-    int count = Math.min(maxNeurons, standardised.length);
-    double[][] rows =
-        IntStream.range(0, count).mapToObj(i -> standardised[(int) ((long) i * standardised.length / count)]).toArray(double[][]::new);
-    return Parallel.map(count, i -> Vectors.dots(rows, i, rows[i])).stream().flatMapToDouble(Arrays::stream).toArray();
   }
 
   /** The fraction of the variance along some orthonormal axes, beyond that which independent neurons would have there. */

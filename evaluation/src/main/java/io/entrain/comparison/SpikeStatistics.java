@@ -113,14 +113,17 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     double[][] normalised =
         Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, tasks, taskCount)).filter(ofNeuron -> ofNeuron.length > 0)
             .toArray(double[][]::new);
-    int neurons = Math.min(normalised.length, MAX_IN_PAIRS);
-    double[][] rows =
-        IntStream.range(0, neurons).mapToObj(i -> normalised[(int) ((long) i * normalised.length / neurons)]).toArray(double[][]::new);
-    return Parallel.map(neurons, i -> {
+    return Arrays.stream(ofPairs(normalised)).filter(value -> !Double.isNaN(value)).toArray();
+  }
+
+  /** The correlation of each pair of some evenly spaced neurons. {@code normalised}: their fluctuations, with a square sum of 1. */
+  static double[] ofPairs(double[][] normalised) {
+    double[][] rows = Arrays.stream(Vectors.evenlySpaced(normalised.length, MAX_IN_PAIRS)).mapToObj(i -> normalised[i]).toArray(double[][]::new);
+    return Parallel.map(rows.length, i -> {
       double[] products = Vectors.dots(rows, i, rows[i]);
       Arrays.setAll(products, j -> Double.isNaN(products[j]) ? correlation(rows[i], rows[j]) : products[j]);
       return products;
-    }).stream().flatMapToDouble(Arrays::stream).filter(value -> !Double.isNaN(value)).toArray();
+    }).stream().flatMapToDouble(Arrays::stream).toArray();
   }
 
   /** The correlation of normalised counts in the trials in which both neurons were observed; NaN if these are too few. */

@@ -3,7 +3,6 @@ package io.entrain.comparison;
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
-import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import io.entrain.recording.Dose;
 import io.entrain.recording.Stimulation;
@@ -169,14 +168,6 @@ public record StimulationEffect(
 
   /** The values in random order, always the same for a number. */
   private static double[] exchanged(double[] values, int number) {
-    double[] order = values.clone();
-    DrawSequence draws = RandomStream.of(0, "exchanged-changes").sequence(0, number);
-    for (int i = order.length - 1; i > 0; i--) {
-      int other = draws.nextIndex(i + 1);
-      double value = order[i];
-      order[i] = order[other];
-      order[other] = value;
-    }
-    return order;
+    return Vectors.select(values, RandomStream.of(0, "exchanged-changes").sequence(0, number).nextPermutation(values.length));
   }
 }

@@ -25,7 +25,6 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
   private static final int MIN_NEURONS_FOR_PAIRS = 4;
   private static final int MIN_SAMPLES = 10;
   private static final int AXES = 5;
-  private static final int MAX_IN_PAIRS = 300;
 
   /**
    * The measures of a set of trials; NaN if one is not defined.
@@ -69,8 +68,8 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
       return new Variability(neurons, windowMs, fanoOnly.apply(network), fanoOnly.apply(training), fanoOnly.apply(heldOut));
     }
     double[][] axes = training.residuals().leadingAxes(Math.clamp(neurons / 3, 1, AXES));
-    double[] recorded = heldOut.noiseCorrelations(MAX_IN_PAIRS);
-    ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(own.noiseCorrelations(MAX_IN_PAIRS), recorded);
+    double[] recorded = SpikeStatistics.ofPairs(heldOut.residuals().standardised());
+    ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(SpikeStatistics.ofPairs(own.residuals().standardised()), recorded);
     return new Variability(
         neurons, windowMs,
         new Measures(Quantiles.of(network.fano()).median(), match.applyAsDouble(network), network.sharedVariance(axes)),

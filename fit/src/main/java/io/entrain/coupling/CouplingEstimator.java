@@ -1,10 +1,12 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.coupling.CouplingEstimate.Determined;
 import io.entrain.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.coupling.Regression.Population;
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.Stimulation;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -187,7 +189,7 @@ public final class CouplingEstimator {
   }
 
   private record Choice(double tauMs, boolean screened, boolean oneSign, Prediction.Timescales prediction) {
-    Prediction.Estimate explained() {
+    Share explained() {
       return prediction.inBins().explained();
     }
 
@@ -257,18 +259,17 @@ public final class CouplingEstimator {
     return recorded < MIN_ALWAYS_SCREENED ? List.of(true, false) : List.of(true);
   }
 
-  private static boolean isCertain(Prediction.Estimate gain) {
+  private static boolean isCertain(Share gain) {
     return gain.value() > CERTAINTY * gain.error();
   }
 
-  private static boolean isClear(Prediction.Estimate gain) {
+  private static boolean isClear(Share gain) {
     return gain.value() > gain.error();
   }
 
   /** The neurons that are predicted to judge couplings: all, or some at equal distances if there are many. */
   static int[] targets(int neurons) {
-    int count = Math.min(neurons, MOST_TARGETS);
-    return IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
+    return Vectors.evenlySpaced(neurons, MOST_TARGETS);
   }
 
   /** Why the activity does not show when neurons fire: a clause; empty if it does. Parts of spikes were spread over narrower bins. */

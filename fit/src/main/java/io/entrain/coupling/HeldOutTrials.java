@@ -5,7 +5,6 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
-import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +55,7 @@ public final class HeldOutTrials {
     List<List<SynapticWeights>> alternatives = new ArrayList<>();
     alternatives.add(network);
     alternatives.add(List.of(SynapticWeights.of(tauMs, couplings, targets)));
-    IntStream.range(0, EXCHANGES).mapToObj(this::exchanged)
+    IntStream.range(0, EXCHANGES).mapToObj(number -> RandomStream.of(0, "exchanged-neurons").sequence(0, number).nextPermutation(neurons))
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
     FactorControl.of(expected, targets).forEach(weights -> alternatives.add(List.of(weights)));
     List<Prediction> predictions =
@@ -72,19 +71,6 @@ public final class HeldOutTrials {
     return new SingleTrialScore(
         scores[0], Arrays.stream(scores, 2, 2 + EXCHANGES).sum() / EXCHANGES, scores[1],
         Arrays.stream(scores).skip(2 + EXCHANGES).max().orElseThrow(), error);
-  }
-
-  /** Neurons in random order, always the same for a number. */
-  private int[] exchanged(int number) {
-    int[] order = IntStream.range(0, neurons).toArray();
-    DrawSequence draws = RandomStream.of(0, "exchanged-neurons").sequence(0, number);
-    for (int i = neurons - 1; i > 0; i--) {
-      int other = draws.nextIndex(i + 1);
-      int neuron = order[i];
-      order[i] = order[other];
-      order[other] = neuron;
-    }
-    return order;
   }
 
   /** Mean over the neurons that fire. A neuron whose fluctuations are not predicted at all counts as 0. */

@@ -1,5 +1,6 @@
 package io.entrain.coupling;
 
+import io.entrain.comparison.VarianceShare.Share;
 import io.entrain.linalg.BitSets;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
@@ -126,15 +127,13 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
   }
 
   /** The share of the fluctuations that is predicted; below 0 if the prediction is worse than none. */
-  Estimate explained() {
+  Share explained() {
     return shareOfFluctuations(explainedInTrials());
   }
 
   /** By how much this share is larger than that of another prediction of the same trials. */
-  Estimate gainOver(Prediction other) {
-    double[] gain = explainedInTrials();
-    Vectors.addScaled(gain, other.explainedInTrials(), -1);
-    return shareOfFluctuations(gain);
+  Share gainOver(Prediction other) {
+    return shareOfFluctuations(Vectors.difference(explainedInTrials(), other.explainedInTrials()));
   }
 
   private double[] explainedInTrials() {
@@ -143,15 +142,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
         .toArray();
   }
 
-  private Estimate shareOfFluctuations(double[] parts) {
-    int trials = parts.length;
-    double[] all = Arrays.stream(squares).mapToDouble(row -> Arrays.stream(row).sum()).toArray();
-    double total = Arrays.stream(all).sum();
-    double share = Arrays.stream(parts).sum() / total;
-    double deviations = IntStream.range(0, trials).mapToDouble(trial -> parts[trial] - share * all[trial]).map(d -> d * d).sum();
-    return new Estimate(share, Math.sqrt(deviations * trials / (trials - 1)) / total);
+  private Share shareOfFluctuations(double[] parts) {
+    return Share.of(parts, Arrays.stream(squares).mapToDouble(Vectors::sum).toArray());
   }
-
-  /** A value with its standard error. */
-  record Estimate(double value, double error) {}
 }

@@ -3,7 +3,7 @@ package io.entrain.coupling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.entrain.coupling.Prediction.Estimate;
+import io.entrain.comparison.VarianceShare.Share;
 import org.junit.jupiter.api.Test;
 
 final class PredictionTest {
@@ -13,7 +13,7 @@ final class PredictionTest {
 
   @Test
   void shouldGiveTheExplainedShareWithItsError() {
-    Estimate explained = MIXED.explained();
+    Share explained = MIXED.explained();
     assertThat(explained.value()).isCloseTo((4.0 - 2) / 20, within(1e-12));
     // shares of 0.4 and -0.2 in the two trials: the standard error of their mean is 0.3
     assertThat(explained.error()).isCloseTo(0.3, within(1e-12));
@@ -22,6 +22,6 @@ final class PredictionTest {
   @Test
   void shouldCompareTwoPredictionsTrialByTrial() {
     assertThat(MIXED.gainOver(NONE)).isEqualTo(MIXED.explained());
-    assertThat(MIXED.gainOver(MIXED)).isEqualTo(new Estimate(0, 0));
+    assertThat(MIXED.gainOver(MIXED)).isEqualTo(new Share(0, 0));
   }
 }

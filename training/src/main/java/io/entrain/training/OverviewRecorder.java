@@ -5,6 +5,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.HiddenNeurons;
 import io.entrain.experiment.TargetRates;
 import io.entrain.learning.LearnedRows;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.NetworkOverview;
 import io.entrain.metrics.PopulationRates;
@@ -15,7 +16,6 @@ import io.entrain.simulation.TrialObserver;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Records in test trials what figures show of the whole network. */
@@ -34,8 +34,7 @@ final class OverviewRecorder {
     this.network = network;
     experiment = network.experiment();
     int neurons = RecordedUnits.of(experiment.config()).count();
-    int count = Math.min(MOST_NEURONS, neurons);
-    sample = IntStream.range(0, count).map(i -> (int) ((long) i * neurons / count)).toArray();
+    sample = Vectors.evenlySpaced(neurons, MOST_NEURONS);
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
   }
 
