@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import io.entrain.provenance.ResultInputs;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ public final class FoldMeans {
     if (!(signal.mean() > 2 * signal.error())) {
       return UNKNOWN;
     }
-    double[] parts = folds.stream().mapToDouble(seeds -> seeds.stream().mapToDouble(part).average().orElseThrow()).toArray();
+    double[] parts = folds.stream().mapToDouble(seeds -> Vectors.mean(seeds, part)).toArray();
     Share share = Share.of(parts, signals.stream().mapToDouble(Estimate::mean).toArray());
     return new Estimate(share.value(), folds.size() < 2 ? Double.NaN : share.error());
   }

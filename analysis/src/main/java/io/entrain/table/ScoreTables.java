@@ -1,5 +1,6 @@
 package io.entrain.table;
 
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.ExplainedVariance;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedUnits;
@@ -7,7 +8,6 @@ import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -35,9 +35,9 @@ public final class ScoreTables {
         add(table, task, results.trials(), correlations.meanOfTrials(), "");
       }
       for (Map.Entry<String, int[]> area : results.areas().entrySet()) {
-        add(table, task, 1, of(area.getValue(), correlations.singleTrials()), area.getKey());
+        add(table, task, 1, Vectors.select(correlations.singleTrials(), area.getValue()), area.getKey());
         if (results.trials() > 1) {
-          add(table, task, results.trials(), of(area.getValue(), correlations.meanOfTrials()), area.getKey());
+          add(table, task, results.trials(), Vectors.select(correlations.meanOfTrials(), area.getValue()), area.getKey());
         }
       }
     }
@@ -60,10 +60,6 @@ public final class ScoreTables {
   private static void add(CsvTable table, int task, ExplainedVariance explained, String area) {
     TestCorrelations.Summary neurons = TestCorrelations.Summary.of(explained.shares());
     table.add(task, neurons.neurons(), explained.share(), neurons.lowerQuartile(), neurons.median(), neurons.upperQuartile(), area);
-  }
-
-  private static double[] of(int[] neurons, double[] correlations) {
-    return Arrays.stream(neurons).mapToDouble(neuron -> correlations[neuron]).toArray();
   }
 
   private static void add(CsvTable table, int task, int averagedTrials, double[] correlations, String area) {

@@ -28,7 +28,7 @@ record GroupRates(List<double[]> trialsHz) {
   }
 
   double meanHz() {
-    return trialsHz.stream().mapToDouble(Vectors::mean).average().orElseThrow();
+    return Vectors.mean(trialsHz, Vectors::mean);
   }
 
   private int trials() {

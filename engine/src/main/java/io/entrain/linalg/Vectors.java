@@ -1,11 +1,21 @@
 package io.entrain.linalg;
 
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** Arithmetic with arrays of numbers. */
 public final class Vectors {
   private Vectors() {}
+
+  /** A new array with a value for each index. */
+  public static double[] of(int length, IntToDoubleFunction value) {
+    double[] values = new double[length];
+    Arrays.setAll(values, value);
+    return values;
+  }
 
   /** The scalar product, summed in ascending order. */
   public static double dot(double[] x, double[] y) {
@@ -102,6 +112,16 @@ public final class Vectors {
     return all;
   }
 
+  /** The sum of the squared deviations from the mean. */
+  public static double scatter(double[] values) {
+    return Arrays.stream(centred(values)).map(deviation -> deviation * deviation).sum();
+  }
+
+  /** The values that are not NaN. */
+  public static double[] defined(double[] values) {
+    return Arrays.stream(values).filter(value -> !Double.isNaN(value)).toArray();
+  }
+
   /** The compensated (Kahan) sum, whose last bit can differ from the result of a plain loop. */
   public static double sum(double[] values) {
     return Arrays.stream(values).sum();
@@ -111,10 +131,14 @@ public final class Vectors {
     return sum(values) / values.length;
   }
 
+  /** The mean of a value of each item; NaN if there are none. */
+  public static <T> double mean(Collection<T> items, ToDoubleFunction<T> value) {
+    return items.stream().mapToDouble(value).average().orElse(Double.NaN);
+  }
+
   /** The mean squared deviation from the mean. */
   public static double variance(double[] values) {
-    double mean = mean(values);
-    return Arrays.stream(values).map(value -> (value - mean) * (value - mean)).sum() / values.length;
+    return scatter(values) / values.length;
   }
 
   /** Adds {@code factor * values} to {@code sum}. */

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.files.Json;
+import io.entrain.linalg.Vectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,15 +54,14 @@ public record Ablation(
     if (fits.isEmpty() || fits.size() < summaries.size()) {
       return Optional.empty();
     }
-    ToDoubleFunction<ToDoubleFunction<Ablation>> mean = value -> fits.stream().mapToDouble(value).sum() / fits.size();
-    double withoutOutputs = mean.applyAsDouble(fit -> Objects.requireNonNullElse(fit.withoutRecordedOutputs, Double.NaN));
+    double withoutOutputs = Vectors.mean(fits, fit -> Objects.requireNonNullElse(fit.withoutRecordedOutputs, Double.NaN));
     List<ShiftScore> shifts = fits.getFirst().shifts.stream()
         .map(first -> fits.stream().flatMap(fit -> fit.shifts.stream()).filter(each -> each.event().equals(first.event())).toList())
         .filter(ofEvent -> ofEvent.size() == fits.size()).map(ShiftScore::mean).toList();
     return Optional.of(
         new Ablation(
-            false, (int) Math.round(mean.applyAsDouble(Ablation::hiddenNeurons)), mean.applyAsDouble(Ablation::intact),
-            mean.applyAsDouble(Ablation::withoutRecurrence), Double.isNaN(withoutOutputs) ? null : withoutOutputs, shifts));
+            false, (int) Math.round(Vectors.mean(fits, Ablation::hiddenNeurons)), Vectors.mean(fits, Ablation::intact),
+            Vectors.mean(fits, Ablation::withoutRecurrence), Double.isNaN(withoutOutputs) ? null : withoutOutputs, shifts));
   }
 
   /** The scores and what follows from them, as sentences. */

@@ -5,6 +5,7 @@ import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.TestResults;
 import io.entrain.parallel.Parallel;
 import io.entrain.recording.SessionPart;
@@ -74,8 +75,7 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
     for (int neuron = 0; neuron < counts.length; neuron++) {
       double[] count = counts[neuron];
       int[] observed = Arrays.copyOf(observedTrials[neuron], bins.rows);
-      double[] raw = new double[bins.rows];
-      Arrays.setAll(raw, row -> observed[row] == 0 ? Double.NaN : count[row] * MS_PER_SECOND / (observed[row] * bins.rowMs));
+      double[] raw = Vectors.of(bins.rows, row -> observed[row] == 0 ? Double.NaN : count[row] * MS_PER_SECOND / (observed[row] * bins.rowMs));
       double[] smooth = bins.smoothing.smoothWithin(raw, bins.rowMs / MS_PER_SECOND);
       for (int row = 0; row < bins.rows; row++) {
         hz[row][neuron] = observed[row] == 0 ? Float.NaN : (float) smooth[row];

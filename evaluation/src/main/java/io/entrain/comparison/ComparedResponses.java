@@ -1,7 +1,7 @@
 package io.entrain.comparison;
 
 import io.entrain.config.ConfigException;
-import java.util.Arrays;
+import io.entrain.linalg.Vectors;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,9 +76,7 @@ public record ComparedResponses(
   private static double spread(Map<Integer, ResponseVariances> folds) {
     double[] shares = folds.values().stream().mapToDouble(fold -> fold.ofSignal(ResponseVariances.Series::byNetwork).value())
         .filter(share -> !Double.isNaN(share)).toArray();
-    double mean = Arrays.stream(shares).average().orElse(Double.NaN);
-    double squares = Arrays.stream(shares).map(share -> (share - mean) * (share - mean)).sum();
-    return shares.length < MIN_FOLDS ? Double.NaN : Math.sqrt(squares / (shares.length - 1));
+    return shares.length < MIN_FOLDS ? Double.NaN : Math.sqrt(Vectors.scatter(shares) / (shares.length - 1));
   }
 
   /** The shares of each group of trials and of neurons. {@code names}: the group of each neuron, such as its role; empty: one group. */

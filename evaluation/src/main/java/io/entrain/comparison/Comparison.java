@@ -1,6 +1,7 @@
 package io.entrain.comparison;
 
 import io.entrain.linalg.Quantiles;
+import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
@@ -56,7 +57,7 @@ public record Comparison(
    */
   private static double bitsPerSpike(BinnedSpikes model, BinnedSpikes recorded, int series) {
     double[] counts = recorded.sum(series);
-    double spikes = Arrays.stream(counts).sum();
+    double spikes = Vectors.sum(counts);
     double mean = spikes / counts.length / recorded.trials(series);
     double modelMean = Arrays.stream(model.sum(series)).average().orElse(0) / model.trials(series);
     if (spikes == 0 || modelMean == 0) {

@@ -2,8 +2,8 @@ package io.entrain.comparison;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.InputBalance;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,8 +51,7 @@ public record ComparisonResults(
    */
   public ComparisonResults withoutScores() {
     NeuronVariances all = comparison.variances();
-    double[] byNetwork = new double[all.byNetwork().length];
-    Arrays.setAll(byNetwork, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
+    double[] byNetwork = Vectors.of(all.byNetwork().length, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
     Comparison unscored = new Comparison(
         comparison.model(), comparison.recorded(), comparison.correlation(), comparison.ceiling(), comparison.bitsPerSpike(),
         new NeuronVariances(all.explainable(), byNetwork, all.byMean(), all.byBaseline()), Double.NaN);

@@ -130,8 +130,7 @@ public final class MeanOfOtherTrials implements Baseline {
   /** How badly the other trials predict these series of a fold, which are given both in fine bins and in those that are judged. */
   private static double error(Smoothing smoothing, Sums all, Sums fine, BinnedSpikes judged, int[] scored) {
     return Arrays.stream(scored).mapToDouble(series -> {
-      double[] others = all.counts()[series].clone();
-      Vectors.addScaled(others, fine.counts()[series], -1);
+      double[] others = Vectors.difference(all.counts()[series], fine.counts()[series]);
       return judged.squaredDistance(smoothing.apply(others, all.trials()[series] - fine.trials()[series]), series);
     }).sum();
   }
@@ -145,8 +144,7 @@ public final class MeanOfOtherTrials implements Baseline {
     Smoothing(double widthMs, int bins, int parts, double fineMs) {
       int fine = bins * parts;
       int reach = (int) Math.min(fine - 1.0, Math.ceil(EXTENT * widthMs / fineMs));
-      double[] gauss = new double[reach + 1];
-      Arrays.setAll(gauss, i -> i == 0 ? 1 : StrictMath.exp(-0.5 * StrictMath.pow(i * fineMs / widthMs, 2)));
+      double[] gauss = Vectors.of(reach + 1, i -> i == 0 ? 1 : StrictMath.exp(-0.5 * StrictMath.pow(i * fineMs / widthMs, 2)));
       first = IntStream.range(0, bins).map(bin -> Math.max(0, bin * parts - reach)).toArray();
       weights = new double[bins][];
       for (int bin = 0; bin < bins; bin++) {

@@ -7,7 +7,6 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +91,7 @@ public record MeanRateScore(
         }
       }
       for (int neuron = 0; neuron < own.length; neuron++) {
-        double total = Arrays.stream(own[neuron]).sum();
+        double total = Vectors.sum(own[neuron]);
         Vectors.addScaled(counts[neuron], own[neuron], 1);
         squares[neuron] += Vectors.dot(own[neuron], own[neuron]);
         squaredTotals[neuron] += total * total;
@@ -111,8 +110,8 @@ public record MeanRateScore(
         int neuron = neurons.get(i);
         double[] x = counts[neuron];
         double[] y = recorded.expected(task * recorded.neurons() + neuron);
-        double sumX = Arrays.stream(x).sum();
-        double sumY = Arrays.stream(y).sum();
+        double sumX = Vectors.sum(x);
+        double sumY = Vectors.sum(y);
         double ofRecorded = Vectors.dot(y, y) - sumY * sumY / bins;
         error += (Vectors.dot(x, x) - squares[neuron]) / pairs - 2 * Vectors.dot(x, y) / trials + Vectors.dot(y, y);
         errorOfMeans += ((sumX * sumX - squaredTotals[neuron]) / pairs - 2 * sumX * sumY / trials + sumY * sumY) / bins;

@@ -1,6 +1,6 @@
 package io.entrain.comparison;
 
-import java.util.Arrays;
+import io.entrain.linalg.Vectors;
 
 /**
  * The variance of the recorded response of each neuron, summed over the tasks with several trials, and what explains it. In the held-out
@@ -36,14 +36,11 @@ public record NeuronVariances(double[] explainable, double[] byNetwork, double[]
 
   /** How much more the baseline explains than the network, as a share of the explainable variance of all neurons. */
   public VarianceShare.Share missing() {
-    double[] missing = new double[byBaseline.length];
-    Arrays.setAll(missing, neuron -> byBaseline[neuron] - byNetwork[neuron]);
+    double[] missing = Vectors.difference(byBaseline, byNetwork);
     return VarianceShare.Share.of(missing, explainable);
   }
 
   private double[] shares(double[] parts) {
-    double[] shares = new double[parts.length];
-    Arrays.setAll(shares, neuron -> explainable[neuron] > 0 ? parts[neuron] / explainable[neuron] : Double.NaN);
-    return shares;
+    return Vectors.of(parts.length, neuron -> explainable[neuron] > 0 ? parts[neuron] / explainable[neuron] : Double.NaN);
   }
 }

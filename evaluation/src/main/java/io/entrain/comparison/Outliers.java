@@ -1,6 +1,6 @@
 package io.entrain.comparison;
 
-import java.util.Arrays;
+import io.entrain.linalg.Vectors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,7 +12,7 @@ public final class Outliers {
   /** The fewest neurons whose errors make a fraction of the sum of all errors; counted from 0, the worst one first. */
   public static List<Integer> largestParts(double[] errors, double fraction) {
     List<Integer> order = IntStream.range(0, errors.length).boxed().sorted(Comparator.comparingDouble(neuron -> -errors[neuron])).toList();
-    double left = fraction * Arrays.stream(errors).sum();
+    double left = fraction * Vectors.sum(errors);
     int count = 0;
     while (count < order.size() && left > 0) {
       left -= errors[order.get(count++)];

@@ -114,8 +114,7 @@ public final class RescaledPsths {
 
   /** The variance that single spikes give a bin of one half. */
   private double noiseOfHalf(int series) {
-    double[] difference = halves.getFirst()[series].clone();
-    Vectors.addScaled(difference, halves.getLast()[series], -1);
+    double[] difference = Vectors.difference(halves.getFirst()[series], halves.getLast()[series]);
     return Vectors.dot(difference, difference) / (2 * difference.length);
   }
 

@@ -1,9 +1,9 @@
 package io.entrain.comparison;
 
 import io.entrain.config.ConfigException;
+import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /** Binned spikes of a network and of a recording, for the neurons and tasks that both have. */
 record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tasks, double binMs) {
@@ -37,9 +37,7 @@ record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tas
 
   /** The mean of a measure of each neuron over the tasks in which it is not NaN. */
   double[] meanOverTasks(IntToDoubleFunction ofSeries) {
-    return IntStream.range(0, neurons).mapToDouble(
-        neuron -> Estimate.of(IntStream.range(0, tasks).mapToDouble(task -> ofSeries.applyAsDouble(task * neurons + neuron)).toArray()).mean())
-        .toArray();
+    return Vectors.of(neurons, neuron -> Estimate.of(Vectors.of(tasks, task -> ofSeries.applyAsDouble(task * neurons + neuron))).mean());
   }
 
   /** Variance of the recorded response that the network explains, without noise: see {@link io.entrain.metrics.ExplainedVariance}. */

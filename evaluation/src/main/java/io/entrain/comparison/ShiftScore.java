@@ -3,8 +3,8 @@ package io.entrain.comparison;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.files.SafeText;
+import io.entrain.linalg.Vectors;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +23,9 @@ public record ShiftScore(String event, double shiftMs, double usual, double earl
 
   /** The mean of the scores of one event in several fits. */
   static ShiftScore mean(List<ShiftScore> fits) {
-    ToDoubleFunction<ToDoubleFunction<ShiftScore>> mean = value -> fits.stream().mapToDouble(value).sum() / fits.size();
     return new ShiftScore(
-        fits.getFirst().event, fits.getFirst().shiftMs, mean.applyAsDouble(ShiftScore::usual), mean.applyAsDouble(ShiftScore::earlier),
-        mean.applyAsDouble(ShiftScore::later), Math.sqrt(mean.applyAsDouble(fit -> fit.error * fit.error) / fits.size()));
+        fits.getFirst().event, fits.getFirst().shiftMs, Vectors.mean(fits, ShiftScore::usual), Vectors.mean(fits, ShiftScore::earlier),
+        Vectors.mean(fits, ShiftScore::later), Math.sqrt(Vectors.mean(fits, fit -> fit.error * fit.error) / fits.size()));
   }
 
   /** Whether the network has the response at all three times; null if the scores are too uncertain to tell. */

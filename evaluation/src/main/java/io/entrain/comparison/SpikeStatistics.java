@@ -3,6 +3,7 @@ package io.entrain.comparison;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
+import io.entrain.perturbation.Estimate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -46,13 +47,12 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
       rates[neuron] = MS_PER_SECOND * total / observedMs;
     });
     int[] tasks = spikes.trials().stream().mapToInt(Trial::task).toArray();
-    double[] unknown = new double[rates.length];
-    Arrays.fill(unknown, Double.NaN);
+    double[] unknown = Vectors.of(rates.length, _ -> Double.NaN);
     boolean counted = Arrays.stream(counts).allMatch(CountResiduals::areWhole);
-    List<int[]> ofTasks = IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(0))
+    List<int[]> ofTasks = IntStream.range(0, spikes.tasks())
         .mapToObj(task -> IntStream.range(0, tasks.length).filter(trial -> tasks[trial] == task).toArray()).toList();
     double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, ofTasks)).toArray() : unknown;
-    return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, tasks));
+    return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, ofTasks));
   }
 
   /** The statistics of several sessions. Pairs are those within sessions, thinned to about as many as one large session has. */
@@ -61,11 +61,7 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     int step = 1 + pairs.length / (MAX_IN_PAIRS * MAX_IN_PAIRS);
     return new SpikeStatistics(
         sessions.join(parts, SpikeStatistics::ratesHz), sessions.join(parts, SpikeStatistics::intervalCv),
-        sessions.join(parts, SpikeStatistics::fano), IntStream.range(0, pairs.length / step).mapToDouble(i -> pairs[i * step]).toArray());
-  }
-
-  private static double mean(double[] values) {
-    return Arrays.stream(values).average().orElse(Double.NaN);
+        sessions.join(parts, SpikeStatistics::fano), Vectors.of(pairs.length / step, i -> pairs[i * step]));
   }
 
   private static double[] intervalCv(SpikeTrains spikes) {
@@ -96,24 +92,16 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   }
 
   private static double fano(double[] counts, List<int[]> trialsOfTasks) {
-    return trialsOfTasks.stream()
-        .mapToDouble(trials -> {
-          double[] own = Arrays.stream(trials).mapToDouble(trial -> counts[trial]).filter(count -> !Double.isNaN(count)).toArray();
-          double mean = mean(own);
-          double squares = Arrays.stream(own).map(count -> (count - mean) * (count - mean)).sum();
-          return own.length < 2 || mean == 0 ? Double.NaN : squares / (own.length - 1) / mean;
-        })
-        .filter(value -> !Double.isNaN(value))
-        .average()
-        .orElse(Double.NaN);
+    return Estimate.of(trialsOfTasks.stream().mapToDouble(trials -> {
+      double[] own = Vectors.defined(Vectors.select(counts, trials));
+      return own.length < 2 ? Double.NaN : Vectors.scatter(own) / (own.length - 1) / Vectors.mean(own);
+    }).toArray()).mean();
   }
 
-  private static double[] countCorrelations(double[][] counts, int[] tasks) {
-    int taskCount = Arrays.stream(tasks).max().orElse(0) + 1;
-    double[][] normalised =
-        Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, tasks, taskCount)).filter(ofNeuron -> ofNeuron.length > 0)
+  private static double[] countCorrelations(double[][] counts, List<int[]> trialsOfTasks) {
+    double[][] normalised = Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, trialsOfTasks)).filter(ofNeuron -> ofNeuron.length > 0)
             .toArray(double[][]::new);
-    return Arrays.stream(ofPairs(normalised)).filter(value -> !Double.isNaN(value)).toArray();
+    return Vectors.defined(ofPairs(normalised));
   }
 
   /** The correlation of each pair of some evenly spaced neurons. {@code normalised}: their fluctuations, with a square sum of 1. */
@@ -144,21 +132,17 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   }
 
   /** The counts without the mean of each task, with square sum 1; empty if they do not vary. */
-  private static double[] normalised(double[] counts, int[] tasks, int taskCount) {
-    double[] sums = new double[taskCount];
-    int[] trials = new int[sums.length];
-    for (int trial = 0; trial < counts.length; trial++) {
-      if (!Double.isNaN(counts[trial])) {
-        sums[tasks[trial]] += counts[trial];
-        trials[tasks[trial]]++;
+  private static double[] normalised(double[] counts, List<int[]> trialsOfTasks) {
+    double[] deviations = counts.clone();
+    for (int[] trials : trialsOfTasks) {
+      double[] own = Vectors.defined(Vectors.select(counts, trials));
+      double mean = Arrays.stream(own).reduce(0, Double::sum) / own.length;
+      for (int trial : trials) {
+        deviations[trial] -= mean;
       }
     }
-    double[] deviations = new double[counts.length];
-    double squares = 0;
-    for (int trial = 0; trial < counts.length; trial++) {
-      deviations[trial] = counts[trial] - sums[tasks[trial]] / trials[tasks[trial]];
-      squares += Double.isNaN(deviations[trial]) ? 0 : deviations[trial] * deviations[trial];
-    }
-    return Math.sqrt(squares) < 1e-9 ? new double[0] : Vectors.divided(deviations, Math.sqrt(squares));
+    double[] known = Vectors.defined(deviations);
+    double norm = Math.sqrt(Vectors.dot(known, known));
+    return norm < 1e-9 ? new double[0] : Vectors.divided(deviations, norm);
   }
 }

@@ -4,11 +4,11 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.SmoothingKernel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -72,8 +72,6 @@ public record SplitPsths(float[][][] modelHz, float[][][] heldOutHz, float[][][]
 
   /** The rate of one neuron over time, in the table of a task. */
   public static double[] course(float[][] hz, int neuron) {
-    double[] course = new double[hz.length];
-    Arrays.setAll(course, row -> hz[row][neuron]);
-    return course;
+    return Vectors.of(hz.length, row -> hz[row][neuron]);
   }
 }

@@ -49,19 +49,19 @@ public record StimulationEffect(
 
   /** Mean over the neurons of the predicted changes, Hz. */
   public double networkHz() {
-    return changes.stream().mapToDouble(Change::networkHz).average().orElse(Double.NaN);
+    return Vectors.mean(changes, Change::networkHz);
   }
 
   /** Mean over the neurons of the recorded changes, Hz. */
   public double recordedHz() {
-    return changes.stream().mapToDouble(Change::recordedHz).average().orElse(Double.NaN);
+    return Vectors.mean(changes, Change::recordedHz);
   }
 
   /** The measures that depend on the size of the changes. */
   public StimulationScore score() {
     return new StimulationScore(
         name, learned, networkHz(), recordedHz(), errorOfSumHz / changes.size(), explained(Change::networkHz),
-        changes.stream().mapToDouble(Change::commonFactorHz).average().orElse(Double.NaN), explained(Change::commonFactorHz),
+        Vectors.mean(changes, Change::commonFactorHz), explained(Change::commonFactorHz),
         delivery.dose().direction().map(Dose.Direction::text).orElse(null), delivery.dose().intensity().orElse(Double.NaN),
         delivery.extrapolated(), delivery.isParadoxical(), delivery.current().orElse(Double.NaN));
   }
@@ -160,7 +160,7 @@ public record StimulationEffect(
     double variance = BinnedSpikes.covariance(recording, recording);
     double ceiling = variance > 0 ? Math.sqrt(Math.max(0, 1 - noise / variance)) : Double.NaN;
     double[] exchanged =
-        IntStream.range(0, EXCHANGES).mapToDouble(number -> BinnedSpikes.correlation(exchanged(network, number), recording)).toArray();
+        Vectors.of(EXCHANGES, number -> BinnedSpikes.correlation(exchanged(network, number), recording));
     return new StimulationEffect(
         name, learned, trials, changes, BinnedSpikes.correlation(network, recording), ceiling, Quantiles.of(exchanged).at(CHANCE),
         errorOfSumHz, delivery);

@@ -1,8 +1,8 @@
 package io.entrain.comparison;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.entrain.linalg.Vectors;
 import io.entrain.recording.SessionPart;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -43,11 +43,11 @@ public record VarianceShare(
 
     /** The ratio of two sums, and its standard error over their terms. */
     public static Share of(double[] parts, double[] wholes) {
-      double whole = Arrays.stream(wholes).sum();
+      double whole = Vectors.sum(wholes);
       if (!(whole > 0)) {
         return UNKNOWN;
       }
-      double share = Arrays.stream(parts).sum() / whole;
+      double share = Vectors.sum(parts) / whole;
       double squares = IntStream.range(0, parts.length).mapToDouble(i -> parts[i] - share * wholes[i]).map(value -> value * value).sum();
       return new Share(share, Math.sqrt(squares * parts.length / (parts.length - 1.0)) / whole);
     }

@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -13,8 +14,7 @@ public record ChangedRates(double[] changes, double reliability) {
   /** {@code errors}: the standard error of each change. */
   public static ChangedRates of(double[] changes, double[] errors) {
     int[] known = IntStream.range(0, changes.length).filter(i -> Double.isFinite(changes[i]) && Double.isFinite(errors[i])).toArray();
-    double mean = Arrays.stream(known).mapToDouble(i -> changes[i]).average().orElse(Double.NaN);
-    double variance = Arrays.stream(known).mapToDouble(i -> (changes[i] - mean) * (changes[i] - mean)).average().orElse(Double.NaN);
+    double variance = Vectors.variance(Vectors.select(changes, known));
     double noise = Arrays.stream(known).mapToDouble(i -> errors[i] * errors[i]).average().orElse(Double.NaN);
     return new ChangedRates(changes, Math.max(0, 1 - noise / variance));
   }

@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 
@@ -14,17 +15,15 @@ public record Estimate(double mean, double error) {
 
   /** The mean of values, of which some may be NaN. */
   public static Estimate of(double[] values) {
-    double[] defined = Arrays.stream(values).filter(value -> !Double.isNaN(value)).toArray();
+    double[] defined = Vectors.defined(values);
     int count = defined.length;
-    double mean = Arrays.stream(defined).average().orElse(Double.NaN);
-    double squares = Arrays.stream(defined).map(value -> (value - mean) * (value - mean)).sum();
-    return new Estimate(mean, count < 2 ? Double.NaN : Math.sqrt(squares / (count - 1) / count));
+    return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
   }
 
   /** The mean of independent estimates. */
   public static Estimate average(List<Estimate> estimates) {
     double squares = estimates.stream().mapToDouble(each -> each.error * each.error).sum();
-    return new Estimate(estimates.stream().mapToDouble(Estimate::mean).sum() / estimates.size(), Math.sqrt(squares) / estimates.size());
+    return new Estimate(Vectors.mean(estimates, Estimate::mean), Math.sqrt(squares) / estimates.size());
   }
 
   /** The same with weights. */

@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.experiment.SynapseCut;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
 import java.util.BitSet;
 import java.util.List;
@@ -62,8 +63,7 @@ public record PerturbationResults(
     int from = bins.begin(TimeBins.Period.DURING);
     int to = bins.end(TimeBins.Period.DURING);
     List<double[]> rows = tasks.stream().flatMap(task -> IntStream.range(from, to).mapToObj(bin -> ofBin.apply(task, bin))).toList();
-    return IntStream.range(0, tasks.getFirst().ratesHz()[0].length)
-        .mapToDouble(neuron -> rows.stream().mapToDouble(row -> row[neuron]).average().orElse(Double.NaN)).toArray();
+    return Vectors.of(tasks.getFirst().ratesHz()[0].length, neuron -> Vectors.mean(rows, row -> row[neuron]));
   }
 
   /**

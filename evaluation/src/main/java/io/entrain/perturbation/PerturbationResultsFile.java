@@ -155,7 +155,7 @@ public final class PerturbationResultsFile {
     try (Hdf5File file = Hdf5File.open(path)) {
       double[] edgesMs = file.doubles("bin_edges_ms");
       int bins = edgesMs.length - 1;
-      double[] timesMs = IntStream.range(0, bins).mapToDouble(bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2).toArray();
+      double[] timesMs = Vectors.of(bins, bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2);
       boolean recovers = file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]);
       return Optional.of(
           new MeanTimeCourse(

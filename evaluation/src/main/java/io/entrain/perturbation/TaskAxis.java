@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.TrialPairs.Pair;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -85,7 +86,7 @@ record TaskAxis(double[][] first, double[][] second, double[][] changed) {
     double distance = squaredDistance(from, to);
     double[] with = sums(changed, from, to);
     double[] without = sums(second, from, to);
-    return Estimate.of(IntStream.range(0, with.length).mapToDouble(trial -> 1 + (with[trial] - without[trial]) / distance).toArray());
+    return Estimate.of(Vectors.of(with.length, trial -> 1 + (with[trial] - without[trial]) / distance));
   }
 
   /** Whether each trial of the second task is nearer to the first one. */

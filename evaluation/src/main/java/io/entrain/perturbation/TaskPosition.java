@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.TimeBins.Period;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,14 +45,13 @@ public record TaskPosition(
     Map<Period, Estimate> periods = new EnumMap<>(Period.class);
     if (axes.isEmpty()) {
       Stream.of(Period.values()).forEach(period -> periods.put(period, UNDEFINED));
-      double[] none = IntStream.range(0, bins.count()).mapToDouble(_ -> Double.NaN).toArray();
+      double[] none = Vectors.of(bins.count(), _ -> Double.NaN);
       return new TaskPosition(-1, none, Collections.nCopies(bins.count(), UNDEFINED), periods, nearerAlone, nearerChanged);
     }
     int nearest = Collections.min(axes.keySet(), Comparator.comparingDouble(other -> axis(axes, other).squaredDistance(0, bins.count())));
     TaskAxis axis = axis(axes, nearest);
     Stream.of(Period.values()).forEach(period -> periods.put(period, axis.position(bins.begin(period), bins.end(period))));
-    double[] distanceHz = IntStream.range(0, bins.count())
-        .mapToDouble(bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1)).toArray();
+    double[] distanceHz = Vectors.of(bins.count(), bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1));
     List<Estimate> changed = IntStream.range(0, bins.count()).mapToObj(bin -> axis.position(bin, bin + 1)).toList();
     return new TaskPosition(nearest, distanceHz, changed, periods, nearerAlone, nearerChanged);
   }

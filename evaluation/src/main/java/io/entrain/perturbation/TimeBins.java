@@ -1,6 +1,7 @@
 package io.entrain.perturbation;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -85,7 +86,7 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
 
   /** Centres of all bins, ms after the end of the stimulus. */
   public double[] centresMs() {
-    return IntStream.range(0, count()).mapToDouble(bin -> (edgeMs(bin) + edgeMs(bin + 1)) / 2).toArray();
+    return Vectors.of(count(), bin -> (edgeMs(bin) + edgeMs(bin + 1)) / 2);
   }
 
   /** Duration of some bins, s. */

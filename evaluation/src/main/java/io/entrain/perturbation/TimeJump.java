@@ -4,7 +4,6 @@ import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -82,8 +81,7 @@ public record TimeJump(double share, double aheadMs) {
     double[] fromUsual = new double[bins.count()];
     for (int bin = bins.after(); bin < bins.count(); bin++) {
       for (int usual = Math.max(0, bin - maxLag); usual <= Math.min(bins.count() - 1, bin + maxLag); usual++) {
-        double[] difference = Arrays.copyOf(ratesHz[bin], ratesHz[bin].length);
-        Vectors.addScaled(difference, usualHz[usual], -1);
+        double[] difference = Vectors.difference(ratesHz[bin], usualHz[usual]);
         fromUsual[usual] = Vectors.dot(difference, difference);
       }
       for (int lag = -maxLag; lag <= maxLag; lag++) {

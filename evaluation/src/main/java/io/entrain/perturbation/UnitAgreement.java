@@ -58,8 +58,7 @@ public record UnitAgreement(String perturbation, int units, double correlation, 
 
   /** The deviations from the mean, scaled to a length of 1. */
   private static double[] standardised(double[] values) {
-    double mean = Vectors.mean(values);
-    double[] deviations = Arrays.stream(values).map(value -> value - mean).toArray();
+    double[] deviations = Vectors.centred(values);
     return Vectors.divided(deviations, Math.sqrt(Vectors.dot(deviations, deviations)));
   }
 }

@@ -245,7 +245,7 @@ public final class CouplingEstimator {
     int[] targets = targets(recorded);
     int[] sample = NeuronSample.of(trials, expected, targets);
     BinnedTrials ofSample = trials.select(sample);
-    int[] signs = Arrays.stream(sample).map(neuron -> knownSigns[neuron]).toArray();
+    int[] signs = Vectors.select(knownSigns, sample);
     int[] positions = Arrays.stream(targets).map(target -> Arrays.binarySearch(sample, target)).toArray();
     return new CouplingEstimator(ofSample, recorded, Optional.empty(), signs, timeConstantsMs)
         .choose(new ExpectedCounts(ofSample, fitted), leftOut, positions);

@@ -2,11 +2,11 @@ package io.entrain.coupling;
 
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * Converts couplings to weights of plastic synapses: the current that changes the rate of a cell as much as the coupling does. It is the
@@ -60,10 +60,10 @@ public final class CouplingWeights {
       weights[to] = Arrays.stream(couplings.incoming().values()[to]).map(coupling -> scale * coupling).toArray();
       double minSlope = maxLoopGain.atRecordedRates / maxLoopGain.atHighRates * slope(MAX_RATE_HZ, transfers[to]);
       // A loop is strongest when its neurons fire together, as in a response or a burst.
-      gains[to] = IntStream.range(0, sources[to].length).mapToDouble(i -> {
+      gains[to] = Vectors.of(sources[to].length, i -> {
         double togetherHz = rateHz * couplings.coincidence().get(to, sources[to][i]);
         return weights[to][i] * Math.max(minSlope, slope(togetherHz, transfers[to]));
-      }).toArray();
+      });
     });
     LoopGain loops = new LoopGain(sources, gains);
     double estimated = loops.value();

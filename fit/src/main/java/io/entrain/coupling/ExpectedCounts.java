@@ -60,7 +60,7 @@ final class ExpectedCounts {
         Vectors.addScaled(function, other, -product(function, other));
       }
       double norm = Math.sqrt(product(function, function));
-      functions.add(Arrays.stream(function).map(value -> value / norm).toArray());
+      functions.add(Vectors.divided(function, norm));
     }
     return functions;
   }

@@ -5,7 +5,6 @@ import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A model of single trials without connections: the neurons follow a few shared factors. The earlier spikes of the others predict a neuron
@@ -33,7 +32,7 @@ final class FactorControl {
     double[][] weights = new double[targets.length][counts.length];
     for (double[] loadings : FactorAnalysis.of(counts).loadings(degreesOfFreedom)) {
       double variance = 1 + Vectors.dot(loadings, loadings);
-      double[] readout = IntStream.range(0, counts.length).mapToDouble(i -> loadings[i] == 0 ? 0 : loadings[i] / deviations[i]).toArray();
+      double[] readout = Vectors.of(counts.length, i -> loadings[i] == 0 ? 0 : loadings[i] / deviations[i]);
       for (int i = 0; i < targets.length; i++) {
         Vectors.addScaled(weights[i], readout, loadings[targets[i]] / variance);
         weights[i][targets[i]] = 0;

@@ -4,6 +4,7 @@ import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.BitSets;
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -130,7 +131,7 @@ final class JointObservation {
   /** Rescales a covariance over all bins to those in which the neurons were observed. It stays positive semidefinite. */
   SparseMatrix whileObserved(SparseMatrix covariance) {
     double all = (double) strata.length * endBin / (endBin - firstBin);
-    double[] scales = IntStream.range(0, ofNeuron.length).mapToDouble(i -> Math.sqrt(all / Math.max(1, together(i, i)))).toArray();
+    double[] scales = Vectors.of(ofNeuron.length, i -> Math.sqrt(all / Math.max(1, together(i, i))));
     return covariance.map((i, j, value) -> value * scales[i] * scales[j]);
   }
 }

@@ -3,7 +3,6 @@ package io.entrain.coupling;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.stream.IntStream;
 
 /**
  * The loop gain of a network is the fraction of a change of the rates that returns through the couplings, in the pattern for which it is
@@ -69,8 +68,8 @@ final class LoopGain {
   /** The participation factor of a neuron in a mode is the product of its elements in the left and the right eigenvector. */
   private void weakenLeadingMode(double step) {
     double[] participation =
-        IntStream.range(0, sources.length).mapToDouble(i -> Math.abs(leftEigenvector[i] * rightEigenvector[i])).toArray();
-    double full = FULL_PARTICIPATION * Vectors.dot(participation, participation) / Arrays.stream(participation).sum();
+        Vectors.of(sources.length, i -> Math.abs(leftEigenvector[i] * rightEigenvector[i]));
+    double full = FULL_PARTICIPATION * Vectors.dot(participation, participation) / Vectors.sum(participation);
     double[] shares = Arrays.stream(participation).map(own -> own < full ? Math.sqrt(own / full) : 1).toArray();
     for (int to = 0; to < sources.length; to++) {
       weakened.set(to, weakened.get(to) || shares[to] == 1);

@@ -1,6 +1,7 @@
 package io.entrain.coupling;
 
 import io.entrain.linalg.SparseMatrix;
+import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -22,8 +23,7 @@ final class NeuronSample {
     double[] ratesHz = trials.ratesHz(expected.fittedTrials());
     IntStream candidates = Parallel.map(targets.length, i -> {
       double[] row = withTraces.row(targets[i]);
-      double[] scores = new double[ratesHz.length];
-      Arrays.setAll(scores, source -> score(row[source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
+      double[] scores = Vectors.of(ratesHz.length, source -> score(row[source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
       scores[targets[i]] = 0;
       return Screening.candidates(scores, scores.length);
     }).stream().flatMapToInt(Arrays::stream);

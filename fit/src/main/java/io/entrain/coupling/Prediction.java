@@ -137,9 +137,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
   }
 
   private double[] explainedInTrials() {
-    return IntStream.range(0, squares.length)
-        .mapToDouble(trial -> 2 * Arrays.stream(products[trial]).sum() - Arrays.stream(ofPredicted[trial]).sum())
-        .toArray();
+    return Vectors.of(squares.length, trial -> 2 * Vectors.sum(products[trial]) - Vectors.sum(ofPredicted[trial]));
   }
 
   private Share shareOfFluctuations(double[] parts) {

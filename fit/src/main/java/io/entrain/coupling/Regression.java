@@ -56,7 +56,7 @@ final class Regression {
     int neurons = population.trials.neurons();
     deviations = IntStream.range(0, neurons).mapToDouble(i -> covariance.ofTraces().get(i, i))
         .map(variance -> variance > NO_VARIANCE ? Math.sqrt(variance) : 0).toArray();
-    countVariances = IntStream.range(0, neurons).mapToDouble(i -> covariance.ofCounts().get(i, i)).toArray();
+    countVariances = Vectors.of(neurons, i -> covariance.ofCounts().get(i, i));
   }
 
   /** The regression of each neuron on its sources. They include the neuron itself, which gets no coupling. */
@@ -154,9 +154,7 @@ final class Regression {
     }
 
     double[] scores() {
-      double[] scores = new double[products.length];
-      Arrays.setAll(scores, i -> products[i] == 0 ? 0 : products[i] / standardErrors[i]);
-      return scores;
+      return Vectors.of(products.length, i -> products[i] == 0 ? 0 : products[i] / standardErrors[i]);
     }
 
     /** The variance of a trace comes from all trials of its neuron, but its product with the target only from those of both. */

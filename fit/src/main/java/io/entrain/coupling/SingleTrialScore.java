@@ -2,6 +2,7 @@ package io.entrain.coupling;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.linalg.Vectors;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -105,10 +106,10 @@ public record SingleTrialScore(double network, double chance, double couplings, 
   /** The mean of the scores of several sessions. */
   public static SingleTrialScore mean(List<SingleTrialScore> scores) {
     return new SingleTrialScore(
-        scores.stream().mapToDouble(SingleTrialScore::network).average().orElseThrow(),
-        scores.stream().mapToDouble(SingleTrialScore::chance).average().orElseThrow(),
-        scores.stream().mapToDouble(SingleTrialScore::couplings).average().orElseThrow(),
-        scores.stream().mapToDouble(SingleTrialScore::factors).average().orElseThrow(),
+        Vectors.mean(scores, SingleTrialScore::network),
+        Vectors.mean(scores, SingleTrialScore::chance),
+        Vectors.mean(scores, SingleTrialScore::couplings),
+        Vectors.mean(scores, SingleTrialScore::factors),
         scores.stream().mapToDouble(SingleTrialScore::error).reduce(0, StrictMath::hypot) / scores.size());
   }
 }

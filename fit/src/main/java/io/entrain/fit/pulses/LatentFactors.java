@@ -44,8 +44,7 @@ final class LatentFactors {
     }
     TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(controlRoots), maxFactors);
     double[] powers = components.powers();
-    double[] whitening = new double[powers.length];
-    Arrays.setAll(whitening, factor -> powers[factor] > MIN_POWER ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);
+    double[] whitening = Vectors.of(powers.length, factor -> powers[factor] > MIN_POWER ? 1 / Math.sqrt(Math.sqrt(powers[factor])) : 0);
     DMatrixRMaj projections = CommonOps_DDRM.multTransB(new DMatrixRMaj(roots), components.loadings(), null);
     CommonOps_DDRM.multCols(projections, whitening);
     double[][] samples = projections.get2DData();

@@ -234,8 +234,7 @@ public final class PulseStart {
     SynapseTable plastic = new SynapseTable(new NeuronRange(0, neurons), offsets, new int[offsets[neurons]], allWeights);
     Parallel.forEach(neurons, neuron -> {
       Solver solver = Objects.requireNonNull(solvers.get(stimulationsOf(neuron)));
-      double[] targets = new double[samples.size()];
-      Arrays.setAll(targets, row -> target(network, samples.get(row).condition, samples.get(row).bin, neuron));
+      double[] targets = Vectors.of(samples.size(), row -> target(network, samples.get(row).condition, samples.get(row).bin, neuron));
       double[] weights = solver.regression.apply(targets);
       System.arraycopy(sources, 0, plastic.partners(), offsets[neuron], sources.length);
       for (int i = 0; i < weights.length; i++) {

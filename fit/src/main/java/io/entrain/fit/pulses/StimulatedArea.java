@@ -56,8 +56,6 @@ record StimulatedArea(double[][] gains, double[][] selectivities) {
       overlaps[bin] = Vectors.dot(control, stimulated);
     }
     double minPower = MIN_POWER * Vectors.mean(powers) + Double.MIN_NORMAL;
-    double[] selectivity = new double[powers.length];
-    Arrays.setAll(selectivity, bin -> Math.clamp((overlaps[bin] + minPower) / (powers[bin] + minPower), 0, 1));
-    return selectivity;
+    return Vectors.of(powers.length, bin -> Math.clamp((overlaps[bin] + minPower) / (powers[bin] + minPower), 0, 1));
   }
 }

@@ -50,11 +50,10 @@ record FanoCurve(double[] windowsMs, double[] medians) {
 
   /** The curve of all sessions together, from the results of {@link #measure}. */
   static FanoCurve of(double[] windowsMs, List<List<double[]>> sessions) {
-    double[] medians = new double[windowsMs.length];
-    Arrays.setAll(medians, i -> Quantiles.of(sessions.stream().flatMapToDouble(own -> Arrays.stream(own.get(i))).toArray()).median());
+    double[] medians = Vectors.of(windowsMs.length, i -> Quantiles.of(sessions.stream().flatMapToDouble(own -> Arrays.stream(own.get(i))).toArray()).median());
     int[] known = IntStream.range(0, medians.length).filter(i -> medians[i] > MIN_FANO).toArray();
     return new FanoCurve(
-        Arrays.stream(known).mapToDouble(i -> windowsMs[i]).toArray(), Arrays.stream(known).mapToDouble(i -> medians[i]).toArray());
+        Vectors.select(windowsMs, known), Vectors.select(medians, known));
   }
 
   /** The time course that fits the curve best. */
@@ -68,11 +67,10 @@ record FanoCurve(double[] windowsMs, double[] medians) {
   /** Fits F(T) = a + b T v(T), where v is the variance that is left in a window. Returns the relative error; NaN unless b is positive. */
   private double squaredError(TimeCourse course) {
     double[] weights = Arrays.stream(medians).map(fano -> 1 / fano).toArray();
-    double[] rise = new double[medians.length];
-    Arrays.setAll(rise, i -> windowsMs[i] * course.varianceInWindow(windowsMs[i]) * weights[i]);
+    double[] rise = Vectors.of(medians.length, i -> windowsMs[i] * course.varianceInWindow(windowsMs[i]) * weights[i]);
     double[] orthogonal = weights.clone();
     Vectors.addScaled(orthogonal, rise, -Vectors.dot(weights, rise) / Vectors.dot(rise, rise));
-    double intercept = Math.max(MIN_FANO, Arrays.stream(orthogonal).sum() / Vectors.dot(orthogonal, orthogonal));
+    double intercept = Math.max(MIN_FANO, Vectors.sum(orthogonal) / Vectors.dot(orthogonal, orthogonal));
     double[] residuals = Arrays.stream(weights).map(weight -> 1 - intercept * weight).toArray();
     double slope = Vectors.dot(residuals, rise) / Vectors.dot(rise, rise);
     Vectors.addScaled(residuals, rise, -slope);

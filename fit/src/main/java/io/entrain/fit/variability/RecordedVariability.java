@@ -108,7 +108,7 @@ public record RecordedVariability(
   /** Divides a shared variance of the readout of a factor by the recorded one. It is 1 for a factor that these neurons lack. */
   double relativeToFactor(double sharedVariance, int[] neurons, int factor) {
     double[] terms = Arrays.stream(neurons).mapToDouble(i -> readout(i, factor) * loadings[i][factor]).toArray();
-    double sum = Arrays.stream(terms).sum();
+    double sum = Vectors.sum(terms);
     double recorded = sum * sum - Vectors.dot(terms, terms);
     return recorded > 0 ? sharedVariance / recorded : 1;
   }
@@ -136,7 +136,7 @@ public record RecordedVariability(
       MeanFanoFactors fano = file.exists("fano") // otherwise a single window was matched
           ? new MeanFanoFactors(file.doubles("fano_windows_ms"), file.array(double[].class, "fano", sessions.length))
           : new MeanFanoFactors(
-              new double[] {windowMs}, IntStream.range(0, means.length).mapToDouble(i -> variances[i] / means[i]).toArray());
+              new double[] {windowMs}, Vectors.of(means.length, i -> variances[i] / means[i]));
       TimeCourse course = TrialCurrentsFile.timeCourse(file, path);
       return Optional.of(new RecordedVariability(windowMs, sessions, means, variances, loadings, course, fano));
     }

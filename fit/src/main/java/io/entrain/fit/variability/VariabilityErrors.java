@@ -4,11 +4,10 @@ import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.linalg.Vectors;
 import io.entrain.parallel.Parallel;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The variability of a pilot run, as ratios to that of the recording. A ratio that cannot be measured is 1.
@@ -35,11 +34,10 @@ public record VariabilityErrors(double[] fano, double[][] factors) {
         errors.fano[neurons[i]] = Double.isFinite(ratio) ? ratio : 1;
         deviations[i] = counts.means()[i] > 0 ? Math.sqrt(counts.fano()[i] * recorded.means()[neurons[i]]) : 0;
       }
-      errors.factors[session] = IntStream.range(0, RecordedVariability.FACTORS).mapToDouble(factor -> {
-        double[] weights = new double[neurons.length];
-        Arrays.setAll(weights, i -> recorded.readout(neurons[i], factor) * deviations[i]);
+      errors.factors[session] = Vectors.of(RecordedVariability.FACTORS, factor -> {
+        double[] weights = Vectors.of(neurons.length, i -> recorded.readout(neurons[i], factor) * deviations[i]);
         return recorded.relativeToFactor(counts.residuals().sharedVariance(weights), neurons, factor);
-      }).toArray();
+      });
     });
     return errors;
   }

@@ -13,7 +13,6 @@ import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
-import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -64,10 +63,10 @@ public final class VariabilityFit {
     this.cells = Arrays.copyOf(cells, recorded.neurons());
     couplings = couplings(synapses, retained, recorded.sessions());
     hzPerCount = 1000 / recorded.windowMs() / Math.sqrt(recorded.timeCourse().varianceInWindow(recorded.windowMs()));
-    inputs = ofNeurons(i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
-    double[] own = ofNeurons(i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
+    inputs = Vectors.of(recorded.neurons(), i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
+    double[] own = Vectors.of(recorded.neurons(), i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
     strengths = missingStrengths(own);
-    variances = ofNeurons(i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
+    variances = Vectors.of(recorded.neurons(), i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
   }
 
   private static SparseMatrix couplings(SynapseTable synapses, double retained, int[] sessions) {
@@ -86,10 +85,10 @@ public final class VariabilityFit {
   /** Synapses spread the private variance of each neuron to others, which accounts for a part of each factor. */
   private double[][] missingStrengths(double[] privateVariances) {
     List<int[]> sessions = recorded.neuronsOfSessions();
-    double[] slopes = ofNeurons(i -> new AveragedTransfer(cells[i], 0).slope(inputs[i]));
+    double[] slopes = Vectors.of(recorded.neurons(), i -> new AveragedTransfer(cells[i], 0).slope(inputs[i]));
     double[][] missing = new double[sessions.size()][FACTORS];
     Parallel.forEach(FACTORS, factor -> {
-      double[] readout = ofNeurons(i -> recorded.readout(i, factor));
+      double[] readout = Vectors.of(recorded.neurons(), i -> recorded.readout(i, factor));
       double[] total = sensitivities(readout, slopes);
       for (int session = 0; session < missing.length; session++) {
         int[] neurons = sessions.get(session);
@@ -189,7 +188,7 @@ public final class VariabilityFit {
   private static List<double[]> compensated(List<TaskTables> tasks, int neuron, AveragedTransfer transfer, double external) {
     int rows = tasks.getFirst().targets().rows().length;
     double[] inputs = transfer.compensated(
-        IntStream.range(0, tasks.size() * rows).mapToDouble(i -> tasks.get(i / rows).targets().get(i % rows, neuron) + external).toArray());
+        Vectors.of(tasks.size() * rows, i -> tasks.get(i / rows).targets().get(i % rows, neuron) + external));
     Arrays.setAll(inputs, i -> inputs[i] - external);
     return IntStream.range(0, tasks.size()).mapToObj(task -> Arrays.copyOfRange(inputs, task * rows, (task + 1) * rows)).toList();
   }
@@ -197,8 +196,7 @@ public final class VariabilityFit {
   /** Replaces the targets of the first neurons. */
   private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
     return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
-      double[] values = new double[targets.neurons().size()];
-      Arrays.setAll(values, neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
+      double[] values = Vectors.of(targets.neurons().size(), neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
       return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
     }).toArray(RealArray[]::new));
   }
@@ -206,11 +204,7 @@ public final class VariabilityFit {
   /** The changes of the count of a neuron that the currents are to cause, for each factor. */
   private double[] loadings(int neuron) {
     double[] ofSession = strengths[recorded.sessions()[neuron]];
-    return IntStream.range(0, FACTORS).mapToDouble(factor -> Math.sqrt(ofSession[factor]) * recorded.loadings()[neuron][factor]).toArray();
-  }
-
-  private double[] ofNeurons(IntToDoubleFunction value) {
-    return IntStream.range(0, cells.length).mapToDouble(value).toArray();
+    return Vectors.of(FACTORS, factor -> Math.sqrt(ofSession[factor]) * recorded.loadings()[neuron][factor]);
   }
 
   private static double squares(double[] values) {
