@@ -93,7 +93,7 @@ final class IdentifiabilityTest {
   @Test
   void shouldKeepTheScoreAndTheFitOfEachCheckpoint() {
     judge(0.08);
-    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1), true)).write(directory);
+    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1, Double.NaN, Double.NaN), true)).write(directory);
     Identifiability known = Identifiability.read(StoredNetwork.in(directory));
     assertThat(List.of(known.isDetermined(50), known.scores().getLast().poorFit())).containsExactly(true, false);
     assertThat(List.of(known.isDetermined(60), known.scores().getFirst().poorFit())).containsExactly(false, true);
@@ -129,13 +129,13 @@ final class IdentifiabilityTest {
   /** So it is for independent neurons that share one gain. */
   @Test
   void shouldWarnIfShuffledWeightsPredictAsWell() {
-    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06, Double.NaN, Double.NaN), false)), "").write(directory);
     assertThat(warning(50).orElseThrow().message()).contains("shuffled ones with 0.055");
   }
 
   @Test
   void shouldWarnIfSharedFactorsPredictAboutAsWell() {
-    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058, Double.NaN), false)), "").write(directory);
 
     assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058");
   }

@@ -28,15 +28,6 @@ import java.util.stream.Collectors;
 public record FoldScore(
     int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
     double baseline, boolean determined, double denoisedBaseline, boolean checked, String release) {
-  /** A score of a fit about which nothing else is known. */
-  public FoldScore(
-      int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-      double baseline, boolean determined, double denoisedBaseline) {
-    this(
-        fold, seed, directory, checkpointLoop, weightsDigest, trials, explained, error, baseline, determined, denoisedBaseline, determined,
-        "");
-  }
-
   /**
    * The mean over folds and its standard error. The seeds of a fold are averaged first, because they are no independent samples of the
    * recording. Values that are not known are left out.

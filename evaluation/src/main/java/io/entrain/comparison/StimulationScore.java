@@ -37,15 +37,6 @@ public record StimulationScore(
   /** A smaller difference to the R^2 of the baseline counts as none. */
   private static final double MIN_GAIN = 0.02;
 
-  /** The score of a stimulation of unknown dose. */
-  public StimulationScore(
-      String stimulation, boolean learned, double networkHz, double recordedHz, double recordedErrorHz, double explained,
-      double commonFactorHz, double commonFactorExplained) {
-    this(
-        stimulation, learned, networkHz, recordedHz, recordedErrorHz, explained, commonFactorHz, commonFactorExplained, null, Double.NaN,
-        false, false, Double.NaN);
-  }
-
   /** The relative error of the mean change: -1 if none is predicted. NaN unless the recorded one exceeds two standard errors. */
   @JsonProperty(value = "size_error", access = JsonProperty.Access.READ_ONLY)
   public double sizeError() {

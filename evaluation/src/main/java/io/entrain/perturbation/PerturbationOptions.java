@@ -30,9 +30,4 @@ public record PerturbationOptions(
     ConfigException.requireAtLeast(0, "controls", controls);
     ConfigException.requireAtLeast(1, "threads", threads);
   }
-
-  /** Options of a test with the usual trials that writes no spikes. */
-  public PerturbationOptions(int trials, int controls, @Nullable RestorePoint restorePoint, int threads) {
-    this(trials, controls, restorePoint, threads, null, null, null);
-  }
 }

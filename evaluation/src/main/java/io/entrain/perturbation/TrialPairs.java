@@ -23,10 +23,6 @@ final class TrialPairs {
   /** Two trials that differ in nothing but the perturbation. */
   record Pair(TrialResponse alone, TrialResponse changed) {}
 
-  TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed) {
-    this(bins, alone, changed, false);
-  }
-
   /** {@code variable}: whether the network has trial currents. Its trials with many spikes are intended, so none counts as an event. */
   TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed, boolean variable) {
     this.bins = bins;

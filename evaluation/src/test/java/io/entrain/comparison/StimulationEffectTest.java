@@ -132,7 +132,7 @@ class StimulationEffectTest {
 
   @Test
   void shouldGiveNoRelativeErrorOfAChangeThatMayBeNoise() {
-    StimulationScore score = new StimulationScore("light", true, 0.1, -0.05, 0.1, 0.5, 0, 0.49);
+    StimulationScore score = new StimulationScore("light", true, 0.1, -0.05, 0.1, 0.5, 0, 0.49, null, Double.NaN, false, false, Double.NaN);
     assertThat(score.sizeError()).isNaN();
     assertThat(score.text()).contains("about as good as").doesNotContain("sign", "size");
   }

@@ -25,7 +25,7 @@ class EffectTest {
   }
 
   private static Effect effect(List<TrialResponse> alone, List<TrialResponse> changed) {
-    return Effect.ofTasks(List.of(new TrialPairs(BINS, alone, changed)), BOTH).getFirst();
+    return Effect.ofTasks(List.of(new TrialPairs(BINS, alone, changed, false)), BOTH).getFirst();
   }
 
   @Test

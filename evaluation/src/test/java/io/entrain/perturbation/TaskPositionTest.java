@@ -32,12 +32,12 @@ class TaskPositionTest {
   }
 
   private static TrialPairs unchanged(List<TrialResponse> trials) {
-    return new TrialPairs(BINS, trials, trials);
+    return new TrialPairs(BINS, trials, trials, false);
   }
 
   @Test
   void shouldBeTheShareOfTheWayFromTheOtherTask() {
-    TrialPairs changed = new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 25, 30, 30}, new int[] {10, 15, 10, 10}));
+    TrialPairs changed = new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 25, 30, 30}, new int[] {10, 15, 10, 10}), false);
     TaskPosition position = TaskPosition.of(List.of(unchanged(constant(10, 30)), changed), 1, BOTH);
     assertThat(position.other()).isZero();
     assertThat(position.in(Period.BEFORE)).isEqualTo(new Estimate(1, 0));
@@ -49,7 +49,7 @@ class TaskPositionTest {
   @Test
   void shouldCountTrialsThatEndNearerToAnyOtherTask() {
     List<TrialPairs> tasks = List.of(
-        new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 30, 10, 10}, new int[] {10, 10, 90, 90})),
+        new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 30, 10, 10}, new int[] {10, 10, 90, 90}), false),
         unchanged(constant(10, 10)), unchanged(constant(10, 90)));
     TaskPosition position = TaskPosition.of(tasks, 0, BOTH);
     assertThat(position.other()).isEqualTo(1);

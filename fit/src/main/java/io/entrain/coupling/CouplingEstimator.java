@@ -60,26 +60,15 @@ public final class CouplingEstimator {
     this.timeConstantsMs = timeConstantsMs;
   }
 
-  /** Estimates couplings from trials; none of the signs is known. */
-  public static CouplingEstimate estimate(SpikeTrains trials) {
-    return estimate(trials, new int[trials.neurons()]);
-  }
-
   /**
    * Estimates couplings from trials. The time grows with the number of spikes times the number of neurons. In large recordings,
    * covariances are stored only among the candidates of each neuron.
    *
+   * <p>What a stimulation of some neurons changed in the others is an effect of the stimulated neurons; their own spikes are no effect of
+   * others in these trials.
+   *
    * @param trials the trials to learn from, in the order of the session
    * @param signs known signs of the neurons: 1 excites, -1 inhibits, 0 not known
-   */
-  public static CouplingEstimate estimate(SpikeTrains trials, int[] signs) {
-    return estimate(trials, signs, List.of(), OptionalDouble.empty());
-  }
-
-  /**
-   * The same with trials in which some neurons were stimulated. What this changed in the others is an effect of the stimulated neurons;
-   * their own spikes are no effect of others in these trials.
-   *
    * @param stimulations those of the last tasks
    * @param tauMs time constant of the spike traces of a network; empty: the one that predicts single trials best
    */

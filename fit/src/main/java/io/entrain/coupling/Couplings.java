@@ -31,11 +31,6 @@ public record Couplings(
     Optional<SparseMatrix> traceCovariance,
     double predicted,
     double error) {
-  /** Coupling from one neuron onto another. */
-  public double coupling(int from, int to) {
-    return incoming.get(to, from);
-  }
-
   /**
    * Returns at least the covariances of the traces of the neurons that are in the same set; they must not be modified.
    *

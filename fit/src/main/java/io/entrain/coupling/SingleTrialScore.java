@@ -29,16 +29,6 @@ public record SingleTrialScore(double network, double chance, double couplings, 
 
   private static final double STANDARD_ERRORS = 2;
 
-  /** A score without the factor control. */
-  public SingleTrialScore(double network, double chance, double couplings) {
-    this(network, chance, couplings, Double.NaN);
-  }
-
-  /** A score without a standard error. */
-  public SingleTrialScore(double network, double chance, double couplings, double factors) {
-    this(network, chance, couplings, factors, Double.NaN);
-  }
-
   /** A stored score. Numbers that it lacks are not known. */
   public static SingleTrialScore of(JsonNode json) {
     ToDoubleFunction<String> number = name -> json.path(name).asDouble(Double.NaN);

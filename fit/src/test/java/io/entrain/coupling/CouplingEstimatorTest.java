@@ -37,6 +37,11 @@ final class CouplingEstimatorTest {
     return network;
   }
 
+  /** Estimates without known signs and stimulations. */
+  static CouplingEstimate estimate(SpikeTrains trials) {
+    return CouplingEstimator.estimate(trials, new int[trials.neurons()], List.of(), OptionalDouble.empty());
+  }
+
   private static Couplings determined(CouplingEstimate estimate) {
     assertThat(estimate).isInstanceOf(Determined.class);
     return ((Determined) estimate).couplings();
@@ -45,11 +50,11 @@ final class CouplingEstimatorTest {
   @Test
   void shouldFindKnownCouplings() {
     PoissonNetwork network = coupled();
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(400)));
+    Couplings found = determined(estimate(network.trials(400)));
     assertThat(found.tauMs()).isEqualTo(PoissonNetwork.TAU_MS);
     for (int to = 0; to < NEURONS; to++) {
       for (int from = 0; from < NEURONS; from++) {
-        assertThat(found.coupling(from, to)).as("from %s to %s", from, to).isCloseTo(network.couplings[to][from], within(0.09));
+        assertThat(found.incoming().get(to, from)).as("from %s to %s", from, to).isCloseTo(network.couplings[to][from], within(0.09));
       }
     }
     assertThat(found.signs()[0]).isEqualTo(1);
@@ -62,8 +67,8 @@ final class CouplingEstimatorTest {
   void shouldFindFewCouplingsAmongManyNeurons(int half) {
     PoissonNetwork network = new PoissonNetwork(2 * half);
     IntStream.range(0, half).forEach(from -> network.couplings[half + from][from] = 0.3);
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(half / 10 + 45)));
-    double[] existing = IntStream.range(0, half).mapToDouble(from -> found.coupling(from, half + from)).filter(c -> c != 0).toArray();
+    Couplings found = determined(estimate(network.trials(half / 10 + 45)));
+    double[] existing = IntStream.range(0, half).mapToDouble(from -> found.incoming().get(half + from, from)).filter(c -> c != 0).toArray();
     long all = found.incoming().stored();
     assertThat(existing.length).isGreaterThan(half * 4 / 5);
     assertThat(Arrays.stream(existing).average().orElseThrow()).isCloseTo(0.3, within(0.1));
@@ -72,7 +77,7 @@ final class CouplingEstimatorTest {
 
   @Test
   void shouldFindNoCouplingsAmongManyIndependentNeurons() {
-    assertThat(CouplingEstimator.estimate(new PoissonNetwork(300).trials(30))).isInstanceOf(NotDetermined.class);
+    assertThat(estimate(new PoissonNetwork(300).trials(30))).isInstanceOf(NotDetermined.class);
   }
 
   /** With the time constant that predicts single bins best, much less of the slow couplings is found. */
@@ -84,13 +89,13 @@ final class CouplingEstimatorTest {
     for (int to = 1; to <= 3; to++) {
       network.couplings[to][0] = 0.8;
     }
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(1000)));
-    assertThat(IntStream.rangeClosed(1, 3).mapToDouble(to -> found.coupling(0, to)).average().orElseThrow()).isCloseTo(0.8, within(0.2));
+    Couplings found = determined(estimate(network.trials(1000)));
+    assertThat(IntStream.rangeClosed(1, 3).mapToDouble(to -> found.incoming().get(to, 0)).average().orElseThrow()).isCloseTo(0.8, within(0.2));
   }
 
   @Test
   void shouldFindNoCouplingsBetweenIndependentNeurons() {
-    assertThat(CouplingEstimator.estimate(new PoissonNetwork(NEURONS).trials(200))).isInstanceOf(NotDetermined.class);
+    assertThat(estimate(new PoissonNetwork(NEURONS).trials(200))).isInstanceOf(NotDetermined.class);
   }
 
   @Test
@@ -99,35 +104,35 @@ final class CouplingEstimatorTest {
     for (int i = 0; i < NEURONS; i++) {
       network.drift[i] = i % 2 == 0 ? 1.8 : -1.8;
     }
-    assertThat(CouplingEstimator.estimate(network.trials(200))).isInstanceOf(NotDetermined.class);
+    assertThat(estimate(network.trials(200))).isInstanceOf(NotDetermined.class);
   }
 
   @Test
   void shouldRespectKnownSigns() {
     int[] signs = new int[NEURONS];
     signs[0] = -1;
-    Couplings found = determined(CouplingEstimator.estimate(coupled().trials(200), signs));
+    Couplings found = determined(CouplingEstimator.estimate(coupled().trials(200), signs, List.of(), OptionalDouble.empty()));
     assertThat(found.signs()[0]).isEqualTo(-1);
-    assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.coupling(0, to))).allMatch(coupling -> coupling <= 0);
+    assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.incoming().get(to, 0))).allMatch(coupling -> coupling <= 0);
   }
 
   @Test
   void shouldNotCoupleAUnitWithItsCopy() {
     SpikeTrains sortedTwice = PoissonNetwork.replace(coupled().trials(200), 9, 0);
-    Couplings found = determined(CouplingEstimator.estimate(sortedTwice));
-    assertThat(found.coupling(0, 9)).isZero();
-    assertThat(found.coupling(9, 0)).isZero();
-    assertThat(found.coupling(0, 1) + found.coupling(9, 1)).isCloseTo(0.3, within(0.09));
+    Couplings found = determined(estimate(sortedTwice));
+    assertThat(found.incoming().get(9, 0)).isZero();
+    assertThat(found.incoming().get(0, 9)).isZero();
+    assertThat(found.incoming().get(1, 0) + found.incoming().get(1, 9)).isCloseTo(0.3, within(0.09));
   }
 
   @Test
   void shouldLeaveSilentNeuronsUncoupled() {
     PoissonNetwork network = coupled();
     network.ratesHz[9] = 0;
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(200)));
+    Couplings found = determined(estimate(network.trials(200)));
     assertThat(found.signs()[9]).isZero();
     assertThat(found.incoming().row(9)).containsOnly(0);
-    assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.coupling(9, to))).containsOnly(0.0);
+    assertThat(IntStream.range(0, NEURONS).mapToDouble(to -> found.incoming().get(to, 9))).containsOnly(0.0);
   }
 
   /** Neuron 8 fires one spike in the whole recording, and neuron 9 fires a burst right after it. */
@@ -138,9 +143,9 @@ final class CouplingEstimatorTest {
     network.ratesHz[9] = 0.5;
     List<Trial> trials = new ArrayList<>(network.trials(200).trials());
     trials.set(7, new Trial(1, 0, new double[] {495, 502, 506, 512, 517, 523, 531}, new int[] {8, 9, 9, 9, 9, 9, 9}));
-    Couplings found = determined(CouplingEstimator.estimate(new SpikeTrains(NEURONS, PoissonNetwork.PERIOD_MS, trials)));
-    assertThat(found.coupling(8, 9)).isZero();
-    assertThat(found.coupling(0, 1)).isCloseTo(0.3, within(0.09));
+    Couplings found = determined(estimate(new SpikeTrains(NEURONS, PoissonNetwork.PERIOD_MS, trials)));
+    assertThat(found.incoming().get(9, 8)).isZero();
+    assertThat(found.incoming().get(1, 0)).isCloseTo(0.3, within(0.09));
   }
 
   /** The chance couplings of a nearly silent neuron onto a fast one would be the largest of all. */
@@ -150,21 +155,21 @@ final class CouplingEstimatorTest {
     IntStream.rangeClosed(1, 3).forEach(to -> network.couplings[to][0] = 0.6);
     Arrays.fill(network.ratesHz, 10, 15, 100);
     Arrays.fill(network.ratesHz, 15, 30, 0.03);
-    Couplings found = determined(CouplingEstimator.estimate(network.trials(200)));
-    assertThat(IntStream.range(10, 15).boxed().flatMap(to -> IntStream.range(15, 30).mapToObj(from -> found.coupling(from, to))))
+    Couplings found = determined(estimate(network.trials(200)));
+    assertThat(IntStream.range(10, 15).boxed().flatMap(to -> IntStream.range(15, 30).mapToObj(from -> found.incoming().get(to, from))))
         .allSatisfy(coupling -> assertThat(coupling).isCloseTo(0, within(0.3)));
   }
 
   @Test
   void shouldIgnoreATaskWithASingleTrial() {
     int[] tasks = IntStream.range(0, 201).map(trial -> trial == 77 ? 2 : trial % 2).toArray();
-    assertThat(determined(CouplingEstimator.estimate(coupled().trials(tasks))).coupling(0, 1)).isCloseTo(0.3, within(0.09));
+    assertThat(determined(estimate(coupled().trials(tasks))).incoming().get(1, 0)).isCloseTo(0.3, within(0.09));
   }
 
   @Test
   void shouldSayThatThereAreTooFewTrials() {
     for (int trials : new int[] {1, 2, 5}) {
-      assertThat(CouplingEstimator.estimate(coupled().trials(trials))).isInstanceOfSatisfying(
+      assertThat(estimate(coupled().trials(trials))).isInstanceOfSatisfying(
           NotDetermined.class, result -> assertThat(result.reason()).contains("too few trials"));
     }
   }
@@ -173,7 +178,7 @@ final class CouplingEstimatorTest {
   void shouldSayThatBinsAreTooLong() {
     SpikeTrains spikes = coupled().trials(20);
     SpikeTrains binned = new SpikeTrains(NEURONS, spikes.periodMs(), 20, spikes.trials());
-    assertThat(CouplingEstimator.estimate(binned)).isInstanceOfSatisfying(
+    assertThat(estimate(binned)).isInstanceOfSatisfying(
         NotDetermined.class, result -> assertThat(result.reason()).contains("bins of 20 ms"));
   }
 
@@ -181,7 +186,7 @@ final class CouplingEstimatorTest {
   void shouldNotTakePartsOfWiderBinsForSpikes() {
     SpikeTrains spikes = coupled().trials(20);
     assertThat(CouplingEstimator.whyTooCoarse(counted(spikes, 2))).isEmpty();
-    assertThat(CouplingEstimator.estimate(counted(spikes, 0.2))).isInstanceOfSatisfying(
+    assertThat(estimate(counted(spikes, 0.2))).isInstanceOfSatisfying(
         NotDetermined.class, result -> assertThat(result.reason()).contains("counted in wide bins"));
   }
 
@@ -211,8 +216,8 @@ final class CouplingEstimatorTest {
     SpikeTrains trials = stimulated(coupled());
     Couplings with =
         determined(CouplingEstimator.estimate(trials, new int[NEURONS], ofNeuron0(), OptionalDouble.of(PoissonNetwork.TAU_MS)));
-    assertThat(with.coupling(0, 1)).isCloseTo(0.3, within(0.05));
-    assertThat(IntStream.range(2, NEURONS).filter(to -> coupled().couplings[to][0] == 0).mapToDouble(to -> with.coupling(0, to)))
+    assertThat(with.incoming().get(1, 0)).isCloseTo(0.3, within(0.05));
+    assertThat(IntStream.range(2, NEURONS).filter(to -> coupled().couplings[to][0] == 0).mapToDouble(to -> with.incoming().get(to, 0)))
         .allSatisfy(coupling -> assertThat(coupling).isCloseTo(0, within(0.05)));
   }
 
@@ -235,7 +240,7 @@ final class CouplingEstimatorTest {
   /** What the first four neurons add to the rate of each of the others. */
   private static double meanInputHz(CouplingEstimate estimate) {
     Couplings couplings = determined(estimate);
-    return IntStream.range(0, 16).mapToDouble(i -> couplings.coupling(i % 4, 4 + i / 4) * couplings.ratesHz()[i % 4]).sum() / 4;
+    return IntStream.range(0, 16).mapToDouble(i -> couplings.incoming().get(4 + i / 4, i % 4) * couplings.ratesHz()[i % 4]).sum() / 4;
   }
 
   @Test
@@ -257,7 +262,7 @@ final class CouplingEstimatorTest {
     double[][][] results = new double[2][][];
     for (int i = 0; i < 2; i++) {
       try (ForkJoinPool pool = new ForkJoinPool(1 + 2 * i)) {
-        results[i] = pool.submit(() -> determined(CouplingEstimator.estimate(spikes)).incoming().toDense()).get();
+        results[i] = pool.submit(() -> determined(estimate(spikes)).incoming().toDense()).get();
       }
     }
     assertThat(results[0]).isDeepEqualTo(results[1]);

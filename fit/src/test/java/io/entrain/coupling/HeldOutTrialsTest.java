@@ -24,7 +24,7 @@ final class HeldOutTrialsTest {
     }
     SpikeTrains recorded = NETWORK.trials(200);
     heldOut = new HeldOutTrials(recorded, FOLD);
-    estimated = ((Determined) CouplingEstimator.estimate(recorded.select(trial -> trial.fold() != FOLD - 1))).couplings();
+    estimated = ((Determined) CouplingEstimatorTest.estimate(recorded.select(trial -> trial.fold() != FOLD - 1))).couplings();
   }
 
   private static SingleTrialScore score(double[][] weights) {

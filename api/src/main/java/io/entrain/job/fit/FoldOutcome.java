@@ -92,6 +92,6 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
         fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
         known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,
         known ? share.explainedByMean().value() : Double.NaN, evaluation.determined(),
-        known ? share.explainedByDenoised().value() : Double.NaN);
+        known ? share.explainedByDenoised().value() : Double.NaN, evaluation.determined(), "");
   }
 }

@@ -133,9 +133,4 @@ public final class RateTable {
   public DoubleStream all() {
     return Arrays.stream(values).flatMapToDouble(array -> IntStream.range(0, array.length).mapToDouble(i -> array[i]));
   }
-
-  /** Whether another table has the same shape and the same bits. */
-  public boolean hasSameRates(RateTable other) {
-    return neurons == other.neurons && Arrays.deepEquals(values, other.values);
-  }
 }

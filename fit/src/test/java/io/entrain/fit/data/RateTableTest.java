@@ -12,8 +12,8 @@ class RateTableTest {
   @Test
   void shouldStoreTheNeuronsOfABinSideBySide() {
     assertThat(table.stored().getLast()).containsExactly(100, 101, 102, 110, 111, 112);
-    assertThat(RateTable.ofStored(table.stored(), 3).hasSameRates(table)).isTrue();
-    assertThat(RateTable.ofStored(table.stored(), 2).hasSameRates(table)).isFalse();
+    assertThat(RateTable.ofStored(table.stored(), 3)).usingRecursiveComparison().isEqualTo(table);
+    assertThat(RateTable.ofStored(table.stored(), 2)).usingRecursiveComparison().isNotEqualTo(table);
   }
 
   @Test

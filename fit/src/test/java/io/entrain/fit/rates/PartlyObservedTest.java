@@ -146,11 +146,11 @@ class PartlyObservedTest {
 
     Couplings couplings = ((CouplingEstimate.Determined) estimate).couplings();
     for (int source = 0; source < NEURONS; source += 2) {
-      assertThat(couplings.coupling(source, source + 1)).as("from %d", source).isCloseTo(COUPLING, within(0.12));
+      assertThat(couplings.incoming().get(source + 1, source)).as("from %d", source).isCloseTo(COUPLING, within(0.12));
       assertThat(couplings.ratesHz()[source]).isCloseTo(meanHz(source), within(1.5));
     }
     for (int first = 0; first < 4; first++) {
-      assertThat(new double[] {couplings.coupling(first, 4), couplings.coupling(5, first), couplings.coupling(first, 7)}).containsOnly(0);
+      assertThat(new double[] {couplings.incoming().get(4, first), couplings.incoming().get(first, 5), couplings.incoming().get(7, first)}).containsOnly(0);
     }
   }
 }

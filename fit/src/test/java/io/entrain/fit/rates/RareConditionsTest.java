@@ -34,7 +34,7 @@ class RareConditionsTest {
   void shouldEstimateTheOtherConditionsAsIfThereWereNoRareOne() {
     RateTable with = estimate(trials(60), 3);
     RateTable without = estimate(trials(60).select(trial -> trial.task() != 1).withTasks(task -> task / 2), 2);
-    assertThat(RateTable.concatenate(List.of(with.condition(0), with.condition(2))).hasSameRates(without)).isTrue();
+    assertThat(RateTable.concatenate(List.of(with.condition(0), with.condition(2)))).usingRecursiveComparison().isEqualTo(without);
   }
 
   /** A smoothed trial alone has a standard deviation of about 7 Hz. */
