@@ -11,11 +11,13 @@ import io.entrain.recording.Stimulation;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -96,19 +98,17 @@ public final class CouplingEstimator {
   }
 
   private CouplingEstimate estimate() {
-    boolean[] fitted = new boolean[trials.trials()];
-    Arrays.fill(fitted, true);
+    BitSet leftOut = new BitSet();
     for (int task : Arrays.stream(trials.tasks()).distinct().toArray()) {
       int[] ofTask = trials.ofTask(task);
-      IntStream.range(0, ofTask.length).filter(i -> (i + task) % FOLDS == 0).forEach(i -> fitted[ofTask[i]] = false);
+      IntStream.range(0, ofTask.length).filter(i -> (i + task) % FOLDS == 0).forEach(i -> leftOut.set(ofTask[i]));
     }
+    IntPredicate fitted = trial -> !leftOut.get(trial);
     ExpectedCounts expected = new ExpectedCounts(trials, fitted);
-    int[] leftOut = IntStream.range(0, trials.trials()).filter(trial -> !fitted[trial] && expected.covers(trial)).toArray();
-    if (leftOut.length < FEWEST_LEFT_OUT || expected.fluctuatingBins() <= 0) {
+    if (expected.leftOutTrials().length < FEWEST_LEFT_OUT || expected.fluctuatingBins() <= 0) {
       return new NotDetermined("too few trials of a task were recorded to know how single trials differ from the mean");
     }
-    Choice best =
-        recorded < MIN_ALWAYS_SCREENED ? choose(expected, leftOut, targets(recorded)) : chooseInSample(expected, fitted, leftOut);
+    Choice best = recorded < MIN_ALWAYS_SCREENED ? choose(expected, targets(recorded)) : chooseInSample(expected, fitted);
     if (best == null) {
       return new NotDetermined(
           "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
@@ -197,15 +197,15 @@ public final class CouplingEstimator {
    * in long windows: where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a
    * spike. The search ends at a time constant that is certainly worse in both respects.
    */
-  private @Nullable Choice choose(ExpectedCounts expected, int[] leftOut, int[] targets) {
-    FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
+  private @Nullable Choice choose(ExpectedCounts expected, int[] targets) {
+    FluctuationCovariance covariance = new FluctuationCovariance(expected);
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
       int[][] sources = usesShortlists(targets.length)
           ? new Shortlists(population, covariance, tauMs).of(targets)
           : NeuronPairs.rows(targets, trials.neurons());
       Regression regression = Regression.of(population, covariance, tauMs, sources);
-      List<Choice> tried = screenings().stream().map(screened -> tryOut(regression, screened, expected, leftOut, targets)).toList();
+      List<Choice> tried = screenings().stream().map(screened -> tryOut(regression, screened, expected, targets)).toList();
       if (best != null && tried.stream().allMatch(best::isCertainlyBetterThan)) {
         break;
       }
@@ -219,25 +219,25 @@ public final class CouplingEstimator {
   }
 
   /** Each neuron gets one sign, unless couplings of both signs clearly predict better. */
-  private Choice tryOut(Regression regression, boolean screened, ExpectedCounts expected, int[] leftOut, int[] targets) {
+  private Choice tryOut(Regression regression, boolean screened, ExpectedCounts expected, int[] targets) {
     double tauMs = regression.covariance().trace().tauMs;
     SparseMatrix free = Regression.couplings(_ -> regression, targets, knownSigns, screened);
     SparseMatrix signed = Regression.couplings(_ -> regression, targets, signs(free), screened);
     List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(SynapticWeights.of(tauMs, each, targets))).toList();
-    List<Prediction.Timescales> predictions = Prediction.ofEach(expected, leftOut, targets, both);
+    List<Prediction.Timescales> predictions = Prediction.ofEach(expected, expected.leftOutTrials(), targets, both);
     boolean oneSign = !isClear(predictions.getFirst().inBins().gainOver(predictions.getLast().inBins()));
     return new Choice(tauMs, screened, oneSign, oneSign ? predictions.getLast() : predictions.getFirst());
   }
 
   /** The same choice with the {@link NeuronSample} only. */
-  private @Nullable Choice chooseInSample(ExpectedCounts expected, boolean[] fitted, int[] leftOut) {
+  private @Nullable Choice chooseInSample(ExpectedCounts expected, IntPredicate fitted) {
     int[] targets = targets(recorded);
     int[] sample = NeuronSample.of(trials, expected, targets);
     BinnedTrials ofSample = trials.select(sample);
     int[] signs = Vectors.select(knownSigns, sample);
     int[] positions = Arrays.stream(targets).map(target -> Arrays.binarySearch(sample, target)).toArray();
     return new CouplingEstimator(ofSample, recorded, Optional.empty(), signs, timeConstantsMs)
-        .choose(new ExpectedCounts(ofSample, fitted), leftOut, positions);
+        .choose(new ExpectedCounts(ofSample, fitted), positions);
   }
 
   /** Whether regressions are tried with screening, without it, or both. */

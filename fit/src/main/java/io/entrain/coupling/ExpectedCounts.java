@@ -5,6 +5,7 @@ import io.entrain.parallel.Parallel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -30,15 +31,15 @@ final class ExpectedCounts {
   record Component(double[] ofTrial, SpikeCounts counts) {}
 
   private final BinnedTrials trials;
-  private final boolean[] fitted;
+  private final IntPredicate fitted;
   private final List<Component> components;
 
   /**
    * @param fitted the trials from which the responses are estimated
    */
-  ExpectedCounts(BinnedTrials trials, boolean[] fitted) {
+  ExpectedCounts(BinnedTrials trials, IntPredicate fitted) {
     this.trials = trials;
-    this.fitted = fitted.clone();
+    this.fitted = fitted;
     int[] strata = trials.observation().strata();
     List<double[]> functions = new ArrayList<>();
     for (int stratum : Arrays.stream(strata).distinct().sorted().toArray()) {
@@ -49,7 +50,7 @@ final class ExpectedCounts {
 
   /** Orthogonal functions of the trials of a task: a constant, and slow cosines. */
   private List<double[]> strengths(int[] ofTask) {
-    int available = (int) Arrays.stream(ofTask).filter(trial -> fitted[trial]).count();
+    int available = (int) Arrays.stream(ofTask).filter(fitted).count();
     List<double[]> functions = new ArrayList<>();
     for (int f = 0; f <= Math.min(MOST_COSINES, available / TRIALS_PER_COSINE) && f < available; f++) {
       double[] function = new double[trials.trials()];
@@ -68,7 +69,7 @@ final class ExpectedCounts {
   private double product(double[] one, double[] other) {
     double sum = 0;
     for (int trial = 0; trial < one.length; trial++) {
-      sum += fitted[trial] ? one[trial] * other[trial] : 0;
+      sum += fitted.test(trial) ? one[trial] * other[trial] : 0;
     }
     return sum;
   }
@@ -76,7 +77,7 @@ final class ExpectedCounts {
   private SpikeCounts sum(double[] ofTrial) {
     double[][] sum = new double[trials.neurons()][trials.bins()];
     for (int trial = 0; trial < ofTrial.length; trial++) {
-      if (fitted[trial] && ofTrial[trial] != 0) {
+      if (fitted.test(trial) && ofTrial[trial] != 0) {
         trials.counts().get(trial).addTo(sum, ofTrial[trial]);
       }
     }
@@ -94,8 +95,8 @@ final class ExpectedCounts {
    */
   SpikeCounts change(int stimulated, int undisturbed) {
     double[][] change = new double[trials.neurons()][trials.bins()];
-    int[] with = Arrays.stream(trials.ofTask(stimulated)).filter(trial -> fitted[trial]).toArray();
-    int[] without = Arrays.stream(trials.ofTask(undisturbed)).filter(trial -> fitted[trial]).toArray();
+    int[] with = Arrays.stream(trials.ofTask(stimulated)).filter(fitted).toArray();
+    int[] without = Arrays.stream(trials.ofTask(undisturbed)).filter(fitted).toArray();
     int[] counts = trials.observed(with);
     int[] controls = trials.observed(without);
     Arrays.stream(with)
@@ -110,7 +111,7 @@ final class ExpectedCounts {
 
   /** Indices of the fitted trials. */
   int[] fittedTrials() {
-    return IntStream.range(0, fitted.length).filter(trial -> fitted[trial]).toArray();
+    return IntStream.range(0, trials.trials()).filter(fitted).toArray();
   }
 
   List<SpikeCounts> fittedCounts() {
@@ -127,9 +128,10 @@ final class ExpectedCounts {
     return (fittedTrials().length - components.size()) * (double) trials.bins();
   }
 
-  /** Whether something is expected in a trial: whether a trial of its task was fitted. */
-  boolean covers(int trial) {
-    return components.stream().anyMatch(component -> component.ofTrial[trial] != 0);
+  /** The other trials in which something is expected, because a trial of their task was fitted. */
+  int[] leftOutTrials() {
+    return IntStream.range(0, trials.trials()).filter(fitted.negate())
+        .filter(trial -> components.stream().anyMatch(component -> component.ofTrial[trial] != 0)).toArray();
   }
 
   /** Spikes of a neuron in the bins of a trial, less those that are expected. */

@@ -39,13 +39,13 @@ final class FluctuationCovariance {
   private @Nullable List<SpikeCounts> squares;
 
   /** Of the trials to which the expected responses were fitted. */
-  FluctuationCovariance(ExpectedCounts expected, int bins) {
-    this(expected, bins, List.of());
+  FluctuationCovariance(ExpectedCounts expected) {
+    this(expected, List.of());
   }
 
   /** The same, with what stimulations change in the mean responses. */
-  FluctuationCovariance(ExpectedCounts expected, int bins, List<SpikeCounts> changes) {
-    this.bins = bins;
+  FluctuationCovariance(ExpectedCounts expected, List<SpikeCounts> changes) {
+    bins = expected.bins();
     trials = expected.fittedTrials().length;
     added = trials + changes.size();
     List<SpikeCounts> subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
@@ -55,9 +55,7 @@ final class FluctuationCovariance {
 
   /** Of all trials, around the responses that are fitted to them. */
   static FluctuationCovariance ofAll(BinnedTrials trials) {
-    boolean[] all = new boolean[trials.trials()];
-    Arrays.fill(all, true);
-    return new FluctuationCovariance(new ExpectedCounts(trials, all), trials.bins());
+    return new FluctuationCovariance(new ExpectedCounts(trials, _ -> true));
   }
 
   /** Number of bins whose fluctuations were averaged. */

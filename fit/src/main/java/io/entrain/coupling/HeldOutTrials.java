@@ -1,7 +1,6 @@
 package io.entrain.coupling;
 
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.linalg.SparseMatrix;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
@@ -27,15 +26,9 @@ public final class HeldOutTrials {
 
   /** @param fold fold that was held out, from 1 */
   public HeldOutTrials(SpikeTrains recorded, int fold) {
-    BinnedTrials trials = BinnedTrials.of(recorded);
-    List<Trial> all = recorded.trials();
-    boolean[] fitted = new boolean[all.size()];
-    for (int trial = 0; trial < fitted.length; trial++) {
-      fitted[trial] = all.get(trial).fold() != fold - 1;
-    }
-    neurons = trials.neurons();
-    expected = new ExpectedCounts(trials, fitted);
-    heldOut = IntStream.range(0, fitted.length).filter(trial -> !fitted[trial] && expected.covers(trial)).toArray();
+    neurons = recorded.neurons();
+    expected = new ExpectedCounts(BinnedTrials.of(recorded), trial -> recorded.trials().get(trial).fold() != fold - 1);
+    heldOut = expected.leftOutTrials();
     targets = CouplingEstimator.targets(neurons);
   }
 

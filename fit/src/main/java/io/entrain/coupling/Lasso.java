@@ -5,18 +5,13 @@ import io.entrain.linalg.Vectors;
 /**
  * Least squares with a penalty on the size of each coefficient (lasso), by coordinate descent: the coefficients b that minimise b'Gb/2 -
  * c'b + p'|b|. The diagonal of G is 1. Safe for several threads.
+ *
+ * @param correlations the matrix G, which is symmetric
  */
-final class Lasso {
+record Lasso(double[][] correlations) {
   private static final int MOST_SWEEPS = 1000;
   /** Largest change of a coefficient in the last sweep, relative to its penalty. */
   private static final double TOLERANCE = 1e-4;
-
-  private final double[][] correlations;
-
-  /** @param correlations the matrix G, which is symmetric */
-  Lasso(double[][] correlations) {
-    this.correlations = correlations;
-  }
 
   /** Which values a coefficient may have. */
   enum Range {
@@ -46,18 +41,13 @@ final class Lasso {
   double[] solve(double[] products, double[] penalties, Range[] ranges) {
     double[] coefficients = new double[products.length];
     double[] remaining = products.clone();
-    int sweep = 0;
     boolean all = true;
-    while (sweep++ < MOST_SWEEPS) {
-      double change = sweep(coefficients, remaining, penalties, ranges, all);
-      if (change <= TOLERANCE) {
-        if (all) {
-          break;
-        }
-        all = true;
-      } else {
-        all = false;
+    for (int sweep = 0; sweep < MOST_SWEEPS; sweep++) {
+      boolean converged = sweep(coefficients, remaining, penalties, ranges, all) <= TOLERANCE;
+      if (converged && all) {
+        break;
       }
+      all = converged;
     }
     return coefficients;
   }

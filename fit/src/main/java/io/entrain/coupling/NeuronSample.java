@@ -18,7 +18,7 @@ final class NeuronSample {
 
   /** Returns the targets and their candidates, in ascending order. Only the trials to which the responses were fitted are used. */
   static int[] of(BinnedTrials trials, ExpectedCounts expected, int[] targets) {
-    FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
+    FluctuationCovariance covariance = new FluctuationCovariance(expected);
     SparseMatrix withTraces = covariance.ofCountsWithTraces(TAU_MS, NeuronPairs.rows(targets, trials.neurons()));
     double[] ratesHz = trials.ratesHz(expected.fittedTrials());
     IntStream candidates = Parallel.map(targets.length, i -> {

@@ -60,7 +60,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
           double[] predicted = new double[own.length * bins];
           for (Inputs part : inputs.get(alternative)) {
             double[][] ofSources = traces.computeIfAbsent(part.tauMs, tauMs -> joinedTraces(actual, needed, tauMs));
-            RowSums.add(predicted, ofSources, part.sources[i], part.factors[i], 0, part.sources[i].length);
+            RowSums.add(predicted, ofSources, part.sources[i], part.factors[i]);
           }
           for (int trial = 0; trial < own.length; trial++) {
             if (expected.observes(own[trial], targets[i])) {

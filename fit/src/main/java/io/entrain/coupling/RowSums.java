@@ -6,15 +6,15 @@ import io.entrain.linalg.Vectors;
 final class RowSums {
   private RowSums() {}
 
-  /** Adds {@code factors[k] * rows[indices[k]]} to {@code sum}, for all {@code k} from {@code from} to {@code to}. */
-  static void add(double[] sum, double[][] rows, int[] indices, double[] factors, int from, int to) {
-    int k = from;
-    for (; k + 4 <= to; k += 4) {
+  /** Adds {@code factors[k] * rows[indices[k]]} to {@code sum}, for all {@code k}. */
+  static void add(double[] sum, double[][] rows, int[] indices, double[] factors) {
+    int k = 0;
+    for (; k + 4 <= indices.length; k += 4) {
       add(
           sum, rows[indices[k]], factors[k], rows[indices[k + 1]], factors[k + 1], rows[indices[k + 2]], factors[k + 2],
           rows[indices[k + 3]], factors[k + 3]);
     }
-    for (; k < to; k++) {
+    for (; k < indices.length; k++) {
       Vectors.addScaled(sum, rows[indices[k]], factors[k]);
     }
   }

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * Finds the sources on which neurons are regressed, so that covariances need to be stored only among the sources of each neuron. The
  * covariances of a neuron with all others, which {@link Screening} needs, are computed for some neurons at a time and then discarded.
  */
-final class Shortlists {
+record Shortlists(Population population, FluctuationCovariance fluctuations, double tauMs) {
   /** With up to so many neurons, storing all covariances takes little memory, and saves computing some of them twice. */
   private static final int MAX_DENSE = 2000;
 
@@ -20,16 +20,6 @@ final class Shortlists {
 
   /** So many neurons are screened at a time. The spike traces are computed once for all of them. */
   private static final int ROWS = 1000;
-
-  private final Population population;
-  private final FluctuationCovariance fluctuations;
-  private final double tauMs;
-
-  Shortlists(Population population, FluctuationCovariance fluctuations, double tauMs) {
-    this.population = population;
-    this.fluctuations = fluctuations;
-    this.tauMs = tauMs;
-  }
 
   /** Whether shortlists are worth their time if so many of the neurons are regressed. Otherwise, all neurons are sources. */
   static boolean areUseful(int neurons, int targets) {

@@ -23,13 +23,6 @@ final class SpikeTrace {
     ofSpike = meanOfBin * StrictMath.exp(-SpikeCounts.BIN_MS / 2 / tauMs) / tauMs;
   }
 
-  /** Replaces the counts {@code [neuron][bin]} by traces. */
-  void apply(double[][] counts) {
-    for (double[] ofNeuron : counts) {
-      apply(ofNeuron);
-    }
-  }
-
   /** Replaces the counts of a neuron by its trace. */
   void apply(double[] counts) {
     double trace = 0;

@@ -1,7 +1,6 @@
 package io.entrain.coupling;
 
 import io.entrain.recording.Stimulation;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -17,10 +16,8 @@ record StimulatedSpikes(BinnedTrials trials, List<Stimulation> stimulations) {
 
   /** Of the fluctuations around the mean responses of undisturbed trials. */
   FluctuationCovariance covariance() {
-    boolean[] all = new boolean[trials.trials()];
-    Arrays.fill(all, true);
-    ExpectedCounts expected = new ExpectedCounts(trials, all);
+    ExpectedCounts expected = new ExpectedCounts(trials, _ -> true);
     List<SpikeCounts> changes = stimulations.stream().map(each -> expected.change(each.task(), each.undisturbed())).toList();
-    return new FluctuationCovariance(expected, trials.bins(), changes);
+    return new FluctuationCovariance(expected, changes);
   }
 }

@@ -133,7 +133,7 @@ public final class StimulationResponse {
   /** Mean change of the spike trace of each neuron, 1/ms. */
   double[] traces(SpikeTrace trace) {
     double[][] traces = Arrays.stream(sums).map(double[]::clone).toArray(double[][]::new);
-    trace.apply(traces);
+    Arrays.stream(traces).forEach(trace::apply);
     return during(traces, 1.0 / trials.size());
   }
 

@@ -13,14 +13,8 @@ final class FluctuationCovarianceTest {
   private static final double TAU_MS = 40;
 
   private final BinnedTrials trials = BinnedTrials.of(new PoissonNetwork(NEURONS).trials(60));
-  private final ExpectedCounts expected = new ExpectedCounts(trials, all());
-  private final FluctuationCovariance covariance = new FluctuationCovariance(expected, trials.bins());
-
-  private boolean[] all() {
-    boolean[] all = new boolean[trials.trials()];
-    Arrays.fill(all, true);
-    return all;
-  }
+  private final ExpectedCounts expected = new ExpectedCounts(trials, _ -> true);
+  private final FluctuationCovariance covariance = new FluctuationCovariance(expected);
 
   private FluctuationCovariance.OfTraces dense() {
     return covariance.ofTraces(TAU_MS, SparseMatrix.densePattern(NEURONS));
@@ -36,7 +30,7 @@ final class FluctuationCovarianceTest {
     for (int trial = 0; trial < trials.trials(); trial++) {
       double[][] counts = fluctuations(trial);
       double[][] traces = fluctuations(trial);
-      new SpikeTrace(TAU_MS).apply(traces);
+      Arrays.stream(traces).forEach(new SpikeTrace(TAU_MS)::apply);
       for (int i = 0; i < NEURONS; i++) {
         for (int j = 0; j < NEURONS; j++) {
           for (int bin = 0; bin < trials.bins(); bin++) {

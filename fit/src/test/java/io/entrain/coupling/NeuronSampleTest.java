@@ -17,10 +17,7 @@ class NeuronSampleTest {
     network.couplings[7][22] = 0.6;
     network.couplings[30][31] = 0.6;
     BinnedTrials trials = BinnedTrials.of(network.trials(300));
-    boolean[] fitted = new boolean[trials.trials()];
-    Arrays.fill(fitted, true);
-
-    assertThat(NeuronSample.of(trials, new ExpectedCounts(trials, fitted), new int[] {7, 50}))
+    assertThat(NeuronSample.of(trials, new ExpectedCounts(trials, _ -> true), new int[] {7, 50}))
         .contains(3, 7, 22, 41, 50).isSorted().hasSizeLessThan(12);
   }
 }
