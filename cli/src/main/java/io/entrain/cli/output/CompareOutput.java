@@ -26,16 +26,8 @@ import java.util.stream.Stream;
 
 /** Prints and draws the comparison of a network with a recording. */
 public final class CompareOutput {
-  /** A stimulation as JSON. */
-  private record StimulationFields(
-      String stimulation,
-      boolean learned,
-      int trials,
-      double networkHz,
-      double recordedHz,
-      double correlation,
-      double ceiling,
-      double chance) {}
+  /** The fields of a stimulation that its score lacks, as JSON. */
+  private record StimulationFields(int trials, double correlation, double ceiling, double chance) {}
 
   private CompareOutput() {}
 
@@ -64,8 +56,8 @@ public final class CompareOutput {
       screen.result(Json.of(score).put("task", score.task() + 1).put("checkpoint_loop", result.loop()));
       table.add(
           String.valueOf(score.task() + 1), SafeText.printable(score.role()) + " (" + score.neurons() + ")",
-          RunText.number("%.2f", score.networkHz()), RunText.number("%.2f", score.recordedHz()), RunText.number("%.2f", score.explained()),
-          RunText.number("%.2f", score.explainedAroundMean()), RunText.number("%.2f", score.correlation()));
+          twoDecimals(score.networkHz()), twoDecimals(score.recordedHz()), twoDecimals(score.explained()),
+          twoDecimals(score.explainedAroundMean()), twoDecimals(score.correlation()));
     }
     table.lines().forEach(screen::line);
     screen.text(
@@ -82,12 +74,8 @@ public final class CompareOutput {
               .<ObjectNode>set("variability", result.results().variability().map(Json::of).orElse(null)));
     }
     for (StimulationEffect effect : result.results().stimulations()) {
-      screen.result(
-          Json.of(
-              new StimulationFields(
-                  effect.name(), effect.learned(), effect.trials(), effect.networkHz(), effect.recordedHz(), effect.correlation(),
-                  effect.ceiling(), effect.chance()))
-              .<ObjectNode>setAll(Json.of(effect.score())));
+      StimulationFields fields = new StimulationFields(effect.trials(), effect.correlation(), effect.ceiling(), effect.chance());
+      screen.result(Json.of(effect.score()).<ObjectNode>setAll(Json.of(fields)));
     }
   }
 
@@ -121,8 +109,8 @@ public final class CompareOutput {
     TextTable table = new TextTable("VARIABILITY", "FANO FACTOR", "NOISE CORRELATIONS: R WITH HELD OUT", "SHARED VARIANCE");
     variability.forEach(
         (trials, own) -> table.add(
-            "in " + trials.replace(' ', '-') + " trials", RunText.number("%.2f", own.fanoFactor()),
-            RunText.number("%.2f", own.noiseCorrelationMatch()), RunText.number("%.1f %%", 100 * own.sharedVariance())));
+            "in " + trials.replace(' ', '-') + " trials", twoDecimals(own.fanoFactor()),
+            twoDecimals(own.noiseCorrelationMatch()), RunText.number("%.1f %%", 100 * own.sharedVariance())));
     table.lines().forEach(screen::detail);
     screen.detail(
         "These are counts in windows of " + Math.round(variability.windowMs()) + " ms, of the " + variability.neurons()
@@ -137,23 +125,18 @@ public final class CompareOutput {
           SafeText.printable(share.neurons()), String.valueOf(share.neuronCount()), String.valueOf(share.trialCount()),
           percent(share.explained()), percent(share.baseline()));
     }
-    if (table.rows() > 0) {
-      table.lines().forEach(screen::detail);
-    }
+    table.linesUnlessEmpty().forEach(screen::detail);
   }
 
   private static void printStimulations(List<StimulationEffect> effects, Screen screen) {
-    if (effects.isEmpty()) {
-      return;
-    }
     TextTable table = new TextTable("STIMULATION", "TRIALS", "CHANGE (HZ)", "RECORDED", "CORRELATION", "CEILING", "SHUFFLED");
     for (StimulationEffect effect : effects) {
       table.add(
           SafeText.printable(effect.name()) + (effect.learned() ? "" : " (not learned)"), String.valueOf(effect.trials()),
-          RunText.number("%.2f", effect.networkHz()), RunText.number("%.2f", effect.recordedHz()),
-          RunText.number("%.2f", effect.correlation()), RunText.number("%.2f", effect.ceiling()), RunText.number("%.2f", effect.chance()));
+          twoDecimals(effect.networkHz()), twoDecimals(effect.recordedHz()),
+          twoDecimals(effect.correlation()), twoDecimals(effect.ceiling()), twoDecimals(effect.chance()));
     }
-    table.lines().forEach(screen::line);
+    table.linesUnlessEmpty().forEach(screen::line);
   }
 
   /** {@code trials}: heading of the trials in which network and baseline are compared. */
@@ -203,9 +186,7 @@ public final class CompareOutput {
         share -> baseline.add(
             String.valueOf(share.trialCount()), share.neurons() + " (" + share.neuronCount() + ")", percent(share.explained()),
             percent(share.explainedByMean())));
-    if (baseline.rows() > 0) {
-      baseline.lines().forEach(screen::detail);
-    }
+    baseline.linesUnlessEmpty().forEach(screen::detail);
     if (shares.stream().allMatch(share -> Double.isNaN(share.explained().value()))) {
       screen.text(
           "the explained variance is not known: it needs two trials of the network, and two of a recorded task that it has not learned, "
@@ -224,16 +205,15 @@ public final class CompareOutput {
     return RunText.number("%.3f", value);
   }
 
+  private static String twoDecimals(double value) {
+    return RunText.number("%.2f", value);
+  }
+
   private static double median(double[] values) {
     return Quantiles.of(values).median();
   }
 
   static String percent(VarianceShare.Share share) {
-    if (!share.isKnown()) {
-      return "-";
-    }
-    return Double.isNaN(share.error())
-        ? String.format(Locale.ROOT, "%.1f %%", 100 * share.value())
-        : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.value(), 100 * share.error());
+    return share.isKnown() ? RunText.percent(share.value(), share.error()) : "-";
   }
 }

@@ -161,13 +161,11 @@ public final class CrossValidationOutput extends JobConsole {
   }
 
   private static String percent(double share) {
-    return Double.isNaN(share) ? "unknown" : String.format(Locale.ROOT, "%.1f %%", 100 * share);
+    return percent(new Estimate(share, Double.NaN));
   }
 
   private static String percent(Estimate share) {
-    return Double.isNaN(share.error())
-        ? percent(share.mean())
-        : String.format(Locale.ROOT, "%.1f \u00b1 %.1f %%", 100 * share.mean(), 100 * share.error());
+    return Double.isNaN(share.mean()) ? "unknown" : RunText.percent(share.mean(), share.error());
   }
 
   private void print(FoldEffects group, String perturbation) {

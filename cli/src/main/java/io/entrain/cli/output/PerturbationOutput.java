@@ -210,7 +210,7 @@ public final class PerturbationOutput extends JobConsole {
   private static List<String> positions(int task, TaskPosition position) {
     List<String> lines = new ArrayList<>();
     String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
-        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + decimals(position.in(period))).collect(Collectors.joining(", "));
+        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + RunText.withError("%.2f", position.in(period).mean(), position.in(period).error())).collect(Collectors.joining(", "));
     if (position.other() >= 0 && !periods.isEmpty()) {
       lines.add("between task #%d (0) and task #%d (1): %s".formatted(position.other() + 1, task + 1, periods));
     } else {
@@ -226,10 +226,6 @@ public final class PerturbationOutput extends JobConsole {
     return lines;
   }
 
-  private static String decimals(Estimate value) {
-    return String.format(Locale.ROOT, "%.2f \u00b1 %.2f", value.mean(), value.error());
-  }
-
   private static String controls(List<Effect> controls, Period period) {
     DoubleSummaryStatistics shares = controls.stream().mapToDouble(control -> control.in(period).beyond()).summaryStatistics();
     return controls.isEmpty()
@@ -242,9 +238,7 @@ public final class PerturbationOutput extends JobConsole {
   }
 
   private static String hz(Estimate rate) {
-    return Double.isNaN(rate.error())
-        ? String.format(Locale.ROOT, "%+.3f Hz", rate.mean())
-        : String.format(Locale.ROOT, "%+.3f \u00b1 %.3f Hz", rate.mean(), rate.error());
+    return RunText.withError("%+.3f", rate.mean(), rate.error()) + " Hz";
   }
 
   /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */

@@ -142,6 +142,16 @@ public final class RunText {
     return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, format, value);
   }
 
+  /** A number, followed by its standard error with the same decimals if that is known. */
+  static String withError(String format, double value, double error) {
+    return number(format, value) + (Double.isNaN(error) ? "" : " \u00b1 " + number(format.replace("+", ""), error));
+  }
+
+  /** A fraction in per cent with one decimal, and with its standard error if that is known. */
+  static String percent(double share, double error) {
+    return withError("%.1f", 100 * share, 100 * error) + " %";
+  }
+
   private static String number(double value) {
     return String.format(Locale.ROOT, "%.5f", value);
   }

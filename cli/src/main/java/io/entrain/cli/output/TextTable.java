@@ -41,6 +41,11 @@ public final class TextTable {
     return rows.stream().map(row -> line(row, widths)).toList();
   }
 
+  /** The same, or nothing if there is only the header. */
+  List<String> linesUnlessEmpty() {
+    return rows() == 0 ? List.of() : lines();
+  }
+
   private static String line(String[] row, int[] widths) {
     StringBuilder line = new StringBuilder();
     for (int column = 0; column < row.length; column++) {

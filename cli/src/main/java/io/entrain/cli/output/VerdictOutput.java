@@ -236,6 +236,6 @@ public final class VerdictOutput extends JobConsole {
   }
 
   static String hz(Estimate change) {
-    return hz(change.mean()) + (Double.isNaN(change.error()) ? "" : String.format(Locale.ROOT, " \u00b1 %.2f", change.error()));
+    return RunText.withError("%+.2f", change.mean(), change.error());
   }
 }
