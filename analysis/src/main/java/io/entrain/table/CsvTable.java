@@ -3,8 +3,10 @@ package io.entrain.table;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import io.entrain.attributes.SpreadsheetText;
 import io.entrain.files.AtomicFile;
+import io.entrain.perturbation.Estimate;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +24,23 @@ public final class CsvTable {
     SpreadsheetText.writeRow(writer, List.of(names));
   }
 
-  /** Appends a row with a number or a text for each column. */
+  /** Appends a row. A number or a text fills one column, an estimate two, with its mean and its error, and a list those of its cells. */
   void add(@Nullable Object... row) {
-    if (row.length != columns) {
-      throw new IllegalArgumentException(row.length + " cells for " + columns + " columns: " + Arrays.toString(row));
-    }
-    String[] fields = new String[columns];
-    for (int i = 0; i < columns; i++) {
-      fields[i] = row[i] instanceof Number number ? field(number.doubleValue()) : SpreadsheetText.escape(String.valueOf(row[i]));
+    List<String> fields = new ArrayList<>();
+    addFields(Arrays.asList(row), fields);
+    if (fields.size() != columns) {
+      throw new IllegalArgumentException(fields.size() + " cells for " + columns + " columns: " + fields);
     }
     writer.writeRecord(fields);
+  }
+
+  private static void addFields(@Nullable Object cell, List<String> fields) {
+    switch (cell) {
+      case List<?> cells -> cells.forEach(each -> addFields(each, fields));
+      case Estimate(double mean, double error) -> addFields(List.of(mean, error), fields);
+      case Number number -> fields.add(field(number.doubleValue()));
+      case null, default -> fields.add(SpreadsheetText.escape(String.valueOf(cell)));
+    }
   }
 
   /** Writes the table to a file, and returns this file. */

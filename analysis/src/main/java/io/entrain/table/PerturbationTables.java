@@ -3,10 +3,11 @@ package io.entrain.table;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupCounts;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects;
-import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
@@ -64,9 +65,8 @@ public final class PerturbationTables {
     if (bins.begin(period) < bins.end(period)) {
       table.add(
           task + 1, bins.edgeMs(bins.begin(period)), bins.edgeMs(bins.end(period)), set.neurons().length, set.rateHz(), effect.pairs(),
-          effect.events(), effect.eventChangeHz().mean(), 100 * part.beyond(), part.changeHz().mean(), part.changeHz().error(),
-          part.correlationAlone().mean(), part.correlationChanged().mean(), halfTimeMs, position.in(period).mean(),
-          position.in(period).error(), 100 * position.nearerAlone(), 100 * position.nearerChanged(), name);
+          effect.events(), effect.eventChangeHz().mean(), 100 * part.beyond(), part.changeHz(),
+          part.correlationAlone().mean(), part.correlationChanged().mean(), halfTimeMs, position.in(period), 100 * position.nearerAlone(), 100 * position.nearerChanged(), name);
     }
   }
 
@@ -76,16 +76,19 @@ public final class PerturbationTables {
       return new CsvTable(Stream.concat(Stream.of(names), recorded.stream().map(_ -> "bin_start_from_event_ms")).toArray(String[]::new));
     }
 
+    List<Double> edgesMs(int bin) {
+      return List.of(bins.edgeMs(bin), bins.edgeMs(bin + 1));
+    }
+
     void add(CsvTable table, int bin, Object... cells) {
-      table.add(Stream.concat(Stream.of(cells), recorded.stream().map(trials -> bins.edgeMs(bin) + trials.startMs())).toArray());
+      table.add(List.of(cells), recorded.stream().map(trials -> bins.edgeMs(bin) + trials.startMs()).toList());
     }
   }
 
   private static CsvTable recovery(PerturbationResults results, Clock clock) {
     CsvTable table = clock.table("bin_start_ms", "bin_end_ms", "recovery", "recovery_sem");
     for (int bin = 0; bin < results.bins().count(); bin++) {
-      Estimate fraction = results.recovery().course().get(bin);
-      clock.add(table, bin, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), fraction.mean(), fraction.error());
+      clock.add(table, bin, clock.edgesMs(bin), results.recovery().course().get(bin));
     }
     return table;
   }
@@ -101,9 +104,8 @@ public final class PerturbationTables {
       for (int bin = 0; position.other() >= 0 && bin < results.bins().count(); bin++) {
         clock.add(
             table, bin,
-            task + 1, position.other() + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), position.distanceHz()[bin],
-            position.changed().get(bin).mean(), position.changed().get(bin).error(), sham.changed().get(bin).mean(),
-            sham.changed().get(bin).error());
+            task + 1, position.other() + 1, clock.edgesMs(bin), position.distanceHz()[bin],
+            position.changed().get(bin), sham.changed().get(bin));
       }
     }
     return table;
@@ -115,15 +117,13 @@ public final class PerturbationTables {
         "task", "bin_start_ms", "bin_end_ms", "neurons", "without_hz", "without_sem_hz", "with_hz", "with_sem_hz", "change_hz",
         "change_sem_hz", "area");
     for (int task = 0; task < results.tasks().size(); task++) {
-      for (Group group : results.tasks().get(task).groups()) {
+      for (GroupEffect group : results.groups()) {
+        GroupCounts counts = group.tasks().get(task);
+        List<Estimate> alone = counts.aloneHz();
+        List<Estimate> changed = counts.changedHz();
+        List<Estimate> change = counts.changeHz();
         for (int bin = 0; bin < results.bins().count(); bin++) {
-          Estimate alone = group.aloneHz().get(bin);
-          Estimate changed = group.changedHz().get(bin);
-          Estimate change = group.changeHz().get(bin);
-          clock.add(
-              table, bin,
-              task + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), group.size(), alone.mean(), alone.error(),
-              changed.mean(), changed.error(), change.mean(), change.error(), group.name());
+          clock.add(table, bin, task + 1, clock.edgesMs(bin), counts.neurons(), alone.get(bin), changed.get(bin), change.get(bin), group.name());
         }
       }
     }
@@ -139,7 +139,7 @@ public final class PerturbationTables {
         for (int bin = 0; bin < results.bins().count(); bin++) {
           clock.add(
               table, bin,
-              task + 1, neuron + 1, results.bins().edgeMs(bin), results.bins().edgeMs(bin + 1), effects.ratesHz()[bin][neuron],
+              task + 1, neuron + 1, clock.edgesMs(bin), effects.ratesHz()[bin][neuron],
               effects.neurons().get(bin).meanHz()[neuron], effects.neurons().get(bin).errorHz()[neuron]);
         }
       }

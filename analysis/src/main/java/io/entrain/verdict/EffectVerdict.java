@@ -41,7 +41,7 @@ public record EffectVerdict(
     Range noise = Range.around(change.mean(), Range.STANDARD_ERRORS * change.error());
     boolean learned = learnedTrials && reason.verdict() == Verdict.SUPPORTED;
     return new EffectVerdict(
-        effect.name(), effect.neurons().length, effect.rateHz(), change.mean(), noise.lowHz(), noise.highHz(), range.lowHz(),
+        effect.title(), effect.neurons().length, effect.rateHz(), change.mean(), noise.lowHz(), noise.highHz(), range.lowHz(),
         range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned, null);
   }
 

@@ -28,10 +28,10 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
 
   /** The effects in a network that has learned no recording. */
   public static RecordedEffects withoutRecording(PerturbationResults results) {
-    List<SessionEffect> sessions = results.groups().stream().flatMap(group -> group.sessions().entrySet().stream())
+    List<SessionEffect> sessions = results.judgedGroups().stream().flatMap(group -> group.sessions().entrySet().stream())
         .map(part -> new SessionEffect(part.getKey(), EffectVerdict.of(part.getValue(), Reason.NO_RECORDING))).toList();
     return new RecordedEffects(
-        results.groups(), results.groups().stream().map(group -> EffectVerdict.of(group, Reason.NO_RECORDING)).toList(), sessions);
+        results.judgedGroups(), results.judgedGroups().stream().map(group -> EffectVerdict.of(group, Reason.NO_RECORDING)).toList(), sessions);
   }
 
   /**
@@ -46,7 +46,7 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
         .filter(session -> Arrays.stream(session.getValue()).anyMatch(question.sources()::get)).map(Map.Entry::getKey)
         .collect(Collectors.toSet());
     RecordedEffects all = new RecordedEffects(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (GroupEffect group : results.groups()) {
+    for (GroupEffect group : results.judgedGroups()) {
       boolean pooled = !group.sessions().isEmpty() && recording.size() != 1;
       List<Part> parts = new ArrayList<>();
       (pooled ? group.sessions() : Map.of("", group)).forEach((name, effect) -> {
@@ -76,7 +76,7 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
     }
     Basis best = Collections.max(parts.stream().map(part -> part.verdict.reason().basis()).toList());
     List<Part> shown = parts.stream().filter(part -> part.verdict.reason().basis() == best).toList();
-    GroupEffect mean = GroupEffect.mean(shown.stream().map(Part::effect).toList());
+    GroupEffect mean = whole.only(shown.stream().map(Part::effect).toList());
     EffectVerdict verdict = shown.size() == 1 ? shown.getFirst().verdict : pooled(mean, shown, best);
     Part largest = Collections.max(shown, Comparator.comparingInt(part -> part.effect.neurons().length));
     groups.add(mean);

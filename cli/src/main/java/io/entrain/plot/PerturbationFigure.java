@@ -3,13 +3,13 @@ package io.entrain.plot;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupCounts;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TaskEffects;
-import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Legend.Entry;
@@ -25,7 +25,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jfree.chart.plot.IntervalMarker;
 import org.jfree.chart.plot.XYPlot;
@@ -110,13 +109,8 @@ public final class PerturbationFigure {
 
   private Figure summary(PerturbationResults results, List<GroupEffect> groups) {
     List<Panel> panels = groups.stream().map(group -> {
-      CurvePlot plot = new CurvePlot();
-      draw(
-          plot,
-          List.of(
-              new Curve("without", centres, group.aloneHz(), Theme.BLACK, Theme.PALE_GREY),
-              new Curve("with", centres, group.changedHz(), Theme.BLUE, Theme.PALE_BLUE)));
-      String title = String.format(Locale.ROOT, "%s: %+.1f Hz in the network", group.name(), group.changeHz().mean());
+      CurvePlot plot = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
+      String title = String.format(Locale.ROOT, "%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
       return new Panel(title, null, shaded(plot.finishFromZero(x, MAX_TICKS)));
     }).toList();
     int rows = Math.ceilDiv(panels.size(), MAX_SUMMARY_COLUMNS);
@@ -158,11 +152,14 @@ public final class PerturbationFigure {
 
   private Figure figure(PerturbationResults results, List<String> names, boolean doubtful) {
     int tasks = results.tasks().size();
-    List<Function<TaskEffects, Panel>> kinds = new ArrayList<>(List.of(this::rates, this::changes, this::shares, this::correlations));
+    List<List<Panel>> rows = new ArrayList<>();
+    rows.add(results.groups().getFirst().tasks().stream().map(this::rates).toList());
+    rows.add(IntStream.range(0, tasks).mapToObj(task -> changes(areas(results), task)).toList());
+    rows.add(results.tasks().stream().map(this::shares).toList());
+    rows.add(results.tasks().stream().map(this::correlations).toList());
     if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
-      kinds.add(this::positions);
+      rows.add(results.tasks().stream().map(this::positions).toList());
     }
-    List<List<Panel>> rows = kinds.stream().map(kind -> results.tasks().stream().map(kind).toList()).toList();
     rows.forEach(this::equalise);
     String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
     int columns = Math.ceilDiv(tasks, Math.ceilDiv(tasks, MOST_COLUMNS));
@@ -211,7 +208,7 @@ public final class PerturbationFigure {
     if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
       entries.add(Entry.text("last row: only while the tasks differ"));
     }
-    List<Group> areas = areas(results.tasks().getFirst());
+    List<GroupEffect> areas = areas(results);
     for (int area = 0; areas.size() > 1 && area < areas.size(); area++) {
       entries.add(Entry.line(areas.get(area).name(), Theme.LINE, colour(area)));
     }
@@ -219,9 +216,8 @@ public final class PerturbationFigure {
   }
 
   /** The areas; if they are not known, all neurons on which the perturbation does not act itself. */
-  private static List<Group> areas(TaskEffects task) {
-    List<Group> areas = task.groups().stream().filter(Group::isArea).toList();
-    return areas.isEmpty() ? task.groups().subList(0, 1) : areas;
+  private static List<GroupEffect> areas(PerturbationResults results) {
+    return results.areas().isEmpty() ? results.groups().subList(0, 1) : results.areas();
   }
 
   /**
@@ -241,24 +237,27 @@ public final class PerturbationFigure {
     curves.forEach(curve -> plot.line(curve.name, curve.times, curve.shifted(0), Theme.LINE, curve.line));
   }
 
-  private Panel rates(TaskEffects task) {
+  private Panel rates(GroupCounts others) {
+    CurvePlot plot = rates(others.aloneHz(), others.changedHz());
+    return new Panel(null, "rate of " + others.neurons() + " neurons (Hz)", shaded(plot.finish(x, MAX_TICKS)));
+  }
+
+  private CurvePlot rates(List<Estimate> aloneHz, List<Estimate> changedHz) {
     CurvePlot plot = new CurvePlot();
-    Group others = task.groups().getFirst();
     draw(
         plot,
         List.of(
-            new Curve("without", centres, others.aloneHz(), Theme.BLACK, Theme.PALE_GREY),
-            new Curve("with", centres, others.changedHz(), Theme.BLUE, Theme.PALE_BLUE)));
-    return new Panel(null, "rate of " + others.size() + " neurons (Hz)", shaded(plot.finish(x, MAX_TICKS)));
+            new Curve("without", centres, aloneHz, Theme.BLACK, Theme.PALE_GREY),
+            new Curve("with", centres, changedHz, Theme.BLUE, Theme.PALE_BLUE)));
+    return plot;
   }
 
-  private Panel changes(TaskEffects task) {
+  private Panel changes(List<GroupEffect> areas, int task) {
     CurvePlot plot = new CurvePlot();
     plot.line("none", new double[] {x.range().getLowerBound(), x.range().getUpperBound()}, new double[2], Theme.THIN_LINE, Theme.DARK_GREY);
-    List<Group> areas = areas(task);
     draw(plot, IntStream.range(0, areas.size()).mapToObj(area -> {
       Color colour = areas.size() == 1 ? Theme.BLUE : colour(area);
-      return new Curve(areas.get(area).name(), centres, areas.get(area).changeHz(), colour, pale(colour));
+      return new Curve(areas.get(area).name(), centres, areas.get(area).tasks().get(task).changeHz(), colour, pale(colour));
     }).toList());
     return new Panel(null, "change (Hz)", shaded(plot.finish(x, MAX_TICKS)));
   }

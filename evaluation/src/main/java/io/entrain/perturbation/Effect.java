@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /**
  * What a perturbation changes in the neurons that it does not act on itself.
  *
+ * @param neurons the number of these neurons
  * @param pairs number of pairs of trials without a population event, from which everything else is computed
  * @param events number of the other pairs
  * @param eventChangeHz mean change of the rate in these
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param position whether the activity becomes like that of another task
  */
 public record Effect(
+    int neurons,
     int pairs,
     int events,
     Estimate eventChangeHz,
@@ -48,7 +50,7 @@ public record Effect(
           ? new PeriodEffect(Double.NaN, NONE, NONE, NONE)
           : new PeriodEffect(
               share(pairs.change(from, to), neurons),
-              pairs.changeHz(neurons, from, to),
+              pairs.counts(neurons).changeHz(from, to),
               pairs.correlationAlone(neurons, period),
               pairs.correlationChanged(neurons, period));
     }
@@ -69,7 +71,7 @@ public record Effect(
     }
     Map<Period, PeriodEffect> periods = new EnumMap<>(Period.class);
     Stream.of(Period.values()).forEach(period -> periods.put(period, PeriodEffect.of(pairs, neurons, period)));
-    return new Effect(pairs.count(), pairs.events(), pairs.eventChangeHz(neurons), periods, beyond, squares, position);
+    return new Effect(neurons.length, pairs.count(), pairs.events(), pairs.eventChangeHz(neurons), periods, beyond, squares, position);
   }
 
   private static double share(RateChange change, int[] neurons) {

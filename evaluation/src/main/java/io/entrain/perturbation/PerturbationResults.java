@@ -4,7 +4,9 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.stream.IntStream;
  * @param trials number of pairs of trials of each task
  * @param weights the weights that were tested
  * @param bins the bins of all results over time
- * @param groups the effects that get a verdict
+ * @param groups the effects on groups of neurons; the first one has all on which the effect is measured
  * @param sessions the units of each session, if they have this column
  * @param recovery how much of the difference between the tasks is left
  * @param timeJump the trials that go on at another time; only networks with pulses are checked
@@ -47,6 +49,22 @@ public record PerturbationResults(
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {
     return weights.loop();
+  }
+
+  /** The groups that get a verdict: the driven units, the other units of each area or of the only one, and the driven hidden neurons. */
+  public List<GroupEffect> judgedGroups() {
+    boolean drives = choice.change() instanceof PerturbationChoice.Change.Drive;
+    boolean hasOthers = !drives || Arrays.stream(perturbed.neurons).filter(neuron -> neuron < recordedNeurons).count() < recordedNeurons;
+    return groups.stream().filter(group -> switch (group.kind()) {
+      case PERTURBED, HIDDEN -> drives;
+      case OTHERS -> hasOthers && areas().isEmpty();
+      case AREA -> hasOthers;
+    }).sorted(Comparator.comparing(GroupEffect::kind)).toList();
+  }
+
+  /** The groups that are areas; none if the network has only one. */
+  public List<GroupEffect> areas() {
+    return groups.stream().filter(group -> group.kind() == GroupEffect.Kind.AREA).toList();
   }
 
   /** The rate of each neuron without the perturbation while it would last, on average over the tasks. */

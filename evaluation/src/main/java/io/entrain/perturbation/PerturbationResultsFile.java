@@ -11,7 +11,6 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.Effect.PeriodEffect;
-import io.entrain.perturbation.TaskEffects.Group;
 import io.entrain.perturbation.TimeBins.Period;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -231,9 +230,9 @@ public final class PerturbationResultsFile {
         .array("rate_hz", tasks.stream().map(TaskEffects::ratesHz).toArray(double[][][]::new))
         .array("change_hz", rates(tasks, RateChange::meanHz))
         .array("change_error_hz", rates(tasks, RateChange::errorHz))
-        .array("mean_rate_hz", others(tasks, Group::aloneHz, Estimate::mean))
-        .array("mean_change_hz", others(tasks, Group::changeHz, Estimate::mean))
-        .array("mean_change_error_hz", others(tasks, Group::changeHz, Estimate::error))
+        .array("mean_rate_hz", others(results, GroupCounts::aloneHz, Estimate::mean))
+        .array("mean_change_hz", others(results, GroupCounts::changeHz, Estimate::mean))
+        .array("mean_change_error_hz", others(results, GroupCounts::changeHz, Estimate::error))
         .array("beyond", tasks.stream().map(task -> sets(task).map(Effect::beyond).toArray(double[][]::new)).toArray(double[][][]::new))
         .array("period_beyond", periods(tasks, PeriodEffect::beyond))
         .array("period_change_hz", periods(tasks, effect -> effect.changeHz().mean()))
@@ -267,8 +266,8 @@ public final class PerturbationResultsFile {
   }
 
   /** Means over the neurons on which the effect is measured. */
-  private static double[][] others(List<TaskEffects> tasks, Function<Group, List<Estimate>> series, ToDoubleFunction<Estimate> value) {
-    return tasks.stream().map(task -> series.apply(task.groups().getFirst()).stream().mapToDouble(value).toArray())
+  private static double[][] others(PerturbationResults results, Function<GroupCounts, List<Estimate>> series, ToDoubleFunction<Estimate> value) {
+    return results.groups().getFirst().tasks().stream().map(task -> series.apply(task).stream().mapToDouble(value).toArray())
         .toArray(double[][]::new);
   }
 

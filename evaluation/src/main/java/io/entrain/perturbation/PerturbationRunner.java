@@ -19,7 +19,6 @@ import io.entrain.metrics.SpikeTotals;
 import io.entrain.network.NeuronTable;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
-import io.entrain.perturbation.TaskEffects.Members;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SessionPart;
 import io.entrain.simulation.NeuronPerturbation;
@@ -207,7 +206,6 @@ public final class PerturbationRunner {
           reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, neurons)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
-    List<Members> groups = perturbation.groups(attributes, units);
     int[] others = PlannedPerturbation.others(perturbation.neurons(), units);
     List<Effect> effects = Effect.ofTasks(pairs, others);
     List<Effect> shams = Effect.ofTasks(reference.pairs(reference.other()), others);
@@ -215,7 +213,7 @@ public final class PerturbationRunner {
       TrialPairs ofTask = pairs.get(task);
       return new TaskEffects(
           effects.get(task), shams.get(task), controlEffects.stream().map(control -> control.get(task)).toList(),
-          effects.get(task).halfTimeMs(bins), TaskEffects.groups(ofTask, groups),
+          effects.get(task).halfTimeMs(bins), 
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
     RecoveryMeter meter =
@@ -227,7 +225,7 @@ public final class PerturbationRunner {
         : Optional.empty();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), perturbation.cut(), cutSynapses, controls,
-        options.trials(), network.weightsId(), config.digest(), bins, tasks, GroupEffect.of(perturbation, groups, pairs, sessions, units),
+        options.trials(), network.weightsId(), config.digest(), bins, tasks, perturbation.groups(attributes, units, pairs, sessions),
         sessions, recovery, jump, perturbation.whyUntrained(experiment), units.count());
   }
 

@@ -15,8 +15,8 @@ import io.entrain.linalg.RealArray;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.network.NeuronTable;
+import io.entrain.perturbation.GroupEffect.Kind;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.TaskEffects.Members;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import io.entrain.recording.RecordedTrials;
@@ -28,9 +28,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -227,28 +225,27 @@ record PlannedPerturbation(
   }
 
   /**
-   * Groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the first ones by
-   * area if the network has several, and at last the perturbed hidden neurons.
+   * Measures the groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the
+   * first ones by area if the network has several, and at last the perturbed hidden neurons.
    */
-  List<Members> groups(AttributeTable attributes, RecordedUnits units) {
+  List<GroupEffect> groups(AttributeTable attributes, RecordedUnits units, List<TrialPairs> tasks, Map<String, int[]> sessions) {
     int[] others = others(neurons, units);
-    List<Members> groups = new ArrayList<>();
-    groups.add(new Members(others.length == units.count() ? "all" : "others", false, others));
+    List<GroupEffect> groups = new ArrayList<>();
+    groups.add(GroupEffect.of(others.length == units.count() ? "all" : "others", Kind.OTHERS, others, tasks, sessions));
     int[] own = neurons.stream().filter(neuron -> neuron < units.count()).toArray();
     if (own.length > 0) {
-      groups.add(new Members("perturbed", false, own));
+      groups.add(GroupEffect.of("perturbed", Kind.PERTURBED, own, tasks, sessions));
     }
-    if (attributes.has(TestResults.AREA)) {
-      Function<Integer, String> area = neuron -> attributes.textOr(TestResults.AREA, neuron, "unknown");
-      Map<String, List<Integer>> areas =
-          Arrays.stream(others).boxed().collect(Collectors.groupingBy(area, TreeMap::new, Collectors.toList()));
-      if (IntStream.range(0, attributes.rows()).mapToObj(area::apply).distinct().count() > 1) {
-        areas.forEach((name, members) -> groups.add(new Members(name, true, members.stream().mapToInt(Integer::intValue).toArray())));
+    IntFunction<String> area = neuron -> attributes.textOr(TestResults.AREA, neuron, "unknown");
+    if (IntStream.range(0, attributes.rows()).mapToObj(area).distinct().count() > 1) {
+      for (String name : Arrays.stream(others).mapToObj(area).distinct().sorted().toList()) {
+        int[] members = Arrays.stream(others).filter(neuron -> area.apply(neuron).equals(name)).toArray();
+        groups.add(GroupEffect.of(name, Kind.AREA, members, tasks, sessions));
       }
     }
     int[] hidden = neurons.stream().filter(units::isHidden).toArray();
     if (hidden.length > 0) {
-      groups.add(new Members("perturbed hidden", false, hidden));
+      groups.add(GroupEffect.of("perturbed hidden", Kind.HIDDEN, hidden, tasks, sessions));
     }
     return groups;
   }

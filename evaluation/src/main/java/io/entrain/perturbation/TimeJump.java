@@ -36,7 +36,7 @@ public record TimeJump(double share, double aheadMs) {
     double binMs = 1000 * bins.seconds(0, bins.count()) / bins.count();
     List<Double> lagsMs = new ArrayList<>();
     for (int task = 0; task < changed.size(); task++) {
-      double[][] usualHz = ratesHz(bins, other.get(task));
+      double[][] usualHz = TrialResponse.ratesHz(bins, other.get(task), other.get(task).getFirst().counts()[0].length);
       double noise = Parallel.map(alone.get(task), trial -> distances(bins, trial, usualHz, 0)[0]).stream()
           .mapToDouble(Double::doubleValue).sum() / alone.get(task).size();
       int maxLag = bins.count() - 1;
@@ -60,23 +60,9 @@ public record TimeJump(double share, double aheadMs) {
         : Optional.of(new TimeJump(share, Quantiles.of(jumped.stream().mapToDouble(Double::doubleValue).toArray()).median()));
   }
 
-  /** The mean rates in some trials, {@code [bin][neuron]}. */
-  private static double[][] ratesHz(TimeBins bins, List<TrialResponse> trials) {
-    double[][] ratesHz = new double[bins.count()][trials.getFirst().counts()[0].length];
-    for (TrialResponse trial : trials) {
-      for (int bin = 0; bin < ratesHz.length; bin++) {
-        double hzPerSpike = 1 / bins.seconds(bin, bin + 1) / trials.size();
-        for (int neuron = 0; neuron < ratesHz[bin].length; neuron++) {
-          ratesHz[bin][neuron] += hzPerSpike * trial.counts()[bin][neuron];
-        }
-      }
-    }
-    return ratesHz;
-  }
-
   /** The distances at the lags from {@code -maxLag} to {@code maxLag} bins. Beyond its ends, the usual activity is that of these ends. */
   private static double[] distances(TimeBins bins, TrialResponse trial, double[][] usualHz, int maxLag) {
-    double[][] ratesHz = ratesHz(bins, List.of(trial));
+    double[][] ratesHz = TrialResponse.ratesHz(bins, List.of(trial), usualHz[0].length);
     double[] distances = new double[2 * maxLag + 1];
     double[] fromUsual = new double[bins.count()];
     for (int bin = bins.after(); bin < bins.count(); bin++) {

@@ -7,8 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 
 /** The trials of a task without and with a perturbation, in pairs. Pairs with a population event are kept apart. */
 final class TrialPairs {
@@ -27,19 +25,16 @@ final class TrialPairs {
   TrialPairs(TimeBins bins, List<TrialResponse> alone, List<TrialResponse> changed, boolean variable) {
     this.bins = bins;
     neurons = alone.getFirst().counts()[0].length;
-    boolean[] first = events(alone);
-    boolean[] second = events(changed);
+    double limitAlone = eventLimit(alone);
+    double limitChanged = eventLimit(changed);
     for (int trial = 0; trial < alone.size(); trial++) {
-      (!variable && (first[trial] || second[trial]) ? eventful : quiet).add(new Pair(alone.get(trial), changed.get(trial)));
+      Pair pair = new Pair(alone.get(trial), changed.get(trial));
+      (!variable && (pair.alone.total() > limitAlone || pair.changed.total() > limitChanged) ? eventful : quiet).add(pair);
     }
   }
 
-  private static boolean[] events(List<TrialResponse> trials) {
-    double[] totals = trials.stream().mapToDouble(TrialResponse::total).toArray();
-    double limit = EVENT * Quantiles.of(totals).median();
-    boolean[] events = new boolean[totals.length];
-    IntStream.range(0, events.length).forEach(trial -> events[trial] = totals[trial] > limit);
-    return events;
+  private static double eventLimit(List<TrialResponse> trials) {
+    return EVENT * Quantiles.of(trials.stream().mapToDouble(TrialResponse::total).toArray()).median();
   }
 
   TimeBins bins() {
@@ -63,21 +58,12 @@ final class TrialPairs {
 
   /** Mean change of the rate of some neurons in the pairs with an event, over the training period. */
   Estimate eventChangeHz(int[] chosen) {
-    return changeHz(eventful, chosen, 0, bins.count());
+    return GroupCounts.of(bins, eventful, chosen).changeHz(0, bins.count());
   }
 
   /** Rate of each neuron without the perturbation, [bin][neuron]. */
   double[][] ratesHz() {
-    double[][] rates = new double[bins.count()][neurons];
-    for (int bin = 0; bin < rates.length; bin++) {
-      double hzPerSpike = 1 / bins.seconds(bin, bin + 1) / quiet.size();
-      for (Pair pair : quiet) {
-        for (int neuron = 0; neuron < neurons; neuron++) {
-          rates[bin][neuron] += pair.alone.counts()[bin][neuron] * hzPerSpike;
-        }
-      }
-    }
-    return rates;
+    return TrialResponse.ratesHz(bins, quiet.stream().map(Pair::alone).toList(), neurons);
   }
 
   /** Change of the rate of each neuron in the bins from {@code from} to {@code to - 1}. */
@@ -86,23 +72,8 @@ final class TrialPairs {
     return RateChange.of(differences, neurons, bins.seconds(from, to));
   }
 
-  /** Mean rate of some neurons in the trials without the perturbation. */
-  Estimate aloneHz(int[] chosen, int from, int to) {
-    return rateHz(quiet, chosen, from, to, pair -> pair.alone.total(chosen, from, to));
-  }
-
-  /** The same with the perturbation. */
-  Estimate changedHz(int[] chosen, int from, int to) {
-    return rateHz(quiet, chosen, from, to, pair -> pair.changed.total(chosen, from, to));
-  }
-
-  /** Mean change of the rate of some neurons. */
-  Estimate changeHz(int[] chosen, int from, int to) {
-    return changeHz(quiet, chosen, from, to);
-  }
-
-  private Estimate changeHz(List<Pair> pairs, int[] chosen, int from, int to) {
-    return rateHz(pairs, chosen, from, to, pair -> pair.changed.total(chosen, from, to) - pair.alone.total(chosen, from, to));
+  GroupCounts counts(int[] chosen) {
+    return GroupCounts.of(bins, quiet, chosen);
   }
 
   private static int[] difference(Pair pair, int from, int to) {
@@ -110,11 +81,6 @@ final class TrialPairs {
     int[] alone = pair.alone.spikes(from, to);
     Arrays.setAll(changed, neuron -> changed[neuron] - alone[neuron]);
     return changed;
-  }
-
-  private Estimate rateHz(List<Pair> pairs, int[] chosen, int from, int to, ToLongFunction<Pair> spikes) {
-    double seconds = bins.seconds(from, to);
-    return Estimate.of(pairs.stream().mapToDouble(pair -> spikes.applyAsLong(pair) / seconds / chosen.length).toArray());
   }
 
   /** Mean correlation of some neurons with their targets without the perturbation. Neurons count in which both trials have one. */

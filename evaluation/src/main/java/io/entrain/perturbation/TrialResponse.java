@@ -1,6 +1,8 @@
 package io.entrain.perturbation;
 
 import io.entrain.perturbation.TimeBins.Period;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -26,25 +28,33 @@ record TrialResponse(short[][] counts, Map<Period, double[]> correlations) {
     return spikes;
   }
 
-  /** Number of spikes of some neurons together in the same bins. */
-  long total(int[] neurons, int from, int to) {
-    long total = 0;
-    for (int bin = from; bin < to; bin++) {
+  /** Number of spikes of some neurons together in each bin. */
+  double[] totals(int[] neurons) {
+    double[] totals = new double[counts.length];
+    for (int bin = 0; bin < totals.length; bin++) {
       for (int neuron : neurons) {
-        total += counts[bin][neuron];
+        totals[bin] += counts[bin][neuron];
       }
     }
-    return total;
+    return totals;
   }
 
   /** Number of spikes of all neurons. */
   long total() {
-    long total = 0;
-    for (short[] bin : counts) {
-      for (short spikes : bin) {
-        total += spikes;
+    return Arrays.stream(spikes(0, counts.length)).asLongStream().sum();
+  }
+
+  /** The mean rates in some trials, {@code [bin][neuron]}. */
+  static double[][] ratesHz(TimeBins bins, List<TrialResponse> trials, int neurons) {
+    double[][] ratesHz = new double[bins.count()][neurons];
+    for (TrialResponse trial : trials) {
+      for (int bin = 0; bin < ratesHz.length; bin++) {
+        double hzPerSpike = 1 / bins.seconds(bin, bin + 1) / trials.size();
+        for (int neuron = 0; neuron < neurons; neuron++) {
+          ratesHz[bin][neuron] += hzPerSpike * trial.counts[bin][neuron];
+        }
       }
     }
-    return total;
+    return ratesHz;
   }
 }

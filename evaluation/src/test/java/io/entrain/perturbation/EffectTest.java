@@ -78,7 +78,7 @@ class EffectTest {
     List<Estimate> squares = Arrays.stream(bins.centresMs())
         .mapToObj(time -> new Estimate(Math.exp(-2 * Math.max(0, time - 200) / decayMs), error)).toList();
     TaskPosition none = new TaskPosition(-1, new double[0], List.of(), Map.of(), Double.NaN, Double.NaN);
-    return new Effect(9, 0, new Estimate(0, 0), Map.of(), new double[0], squares, none).halfTimeMs(bins);
+    return new Effect(2, 9, 0, new Estimate(0, 0), Map.of(), new double[0], squares, none).halfTimeMs(bins);
   }
 
   @Test

@@ -80,8 +80,7 @@ class PerturbationRunnerTest {
   @Test
   void shouldMeasureTheEffectOfACurrentOnTheRate() throws IOException {
     new SmallExperiment(directory, FEED_FORWARD).init();
-    TaskEffects effects = test(new Change.Drive("neuron <= 50", 0.5), 0.0, 200.0, pairs(20, 2)).tasks().getFirst();
-    TaskEffects.Group perturbed = effects.groups().get(1);
+    GroupCounts perturbed = test(new Change.Drive("neuron <= 50", 0.5), 0.0, 200.0, pairs(20, 2)).groups().get(1).tasks().getFirst();
     double change = perturbed.changeHz().stream().mapToDouble(Estimate::mean).average().orElseThrow();
     assertThat(change).isCloseTo(rateHz(2) - rateHz(1.5), Offset.offset(2.0));
   }
@@ -91,8 +90,8 @@ class PerturbationRunnerTest {
     String areas = IntStream.range(0, 100).mapToObj(i -> (i + 1) + (i < 50 ? ",ALM\n" : ",M1\n")).collect(Collectors.joining());
     Files.writeString(directory.resolve("neurons.csv"), "neuron,area\n" + areas);
     new SmallExperiment(directory, FEED_FORWARD).init();
-    TaskEffects effects = test(new Change.Silence("area == 'ALM'"), null, null, pairs(2, 1)).tasks().getFirst();
-    assertThat(effects.groups()).extracting(TaskEffects.Group::name).containsExactly("others", "perturbed", "M1");
+    PerturbationResults results = test(new Change.Silence("area == 'ALM'"), null, null, pairs(2, 1));
+    assertThat(results.groups()).extracting(GroupEffect::name).containsExactly("others", "perturbed", "M1");
   }
 
   /** In each of two tasks, another half of the neurons fires. */

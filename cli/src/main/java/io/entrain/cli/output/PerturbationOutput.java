@@ -190,7 +190,7 @@ public final class PerturbationOutput extends JobConsole {
   }
 
   private static TextTable table(int task, TaskEffects effects) {
-    String neurons = effects.groups().getFirst().size() + " NEURONS";
+    String neurons = effects.perturbation().neurons() + " NEURONS";
     TextTable table =
         new TextTable(
             "TASK #" + (task + 1), "CHANGE OF RATE (" + neurons + ")", "BEYOND 3 S.E.", "SHAM", "CONTROLS", "CORRELATION WITH TARGETS");
