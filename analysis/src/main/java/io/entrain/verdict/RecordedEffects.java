@@ -1,5 +1,6 @@
 package io.entrain.verdict;
 
+import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationResults;
@@ -11,28 +12,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
-/**
- * What a recording determines of the effects of a perturbation on each group of neurons.
- *
- * @param groups the effects in the network. With pooled sessions, each is the mean of those that can show it
- * @param verdicts one for each of these
- * @param sessions the effects in each session, group after group; empty unless several are pooled
- */
-public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verdicts, List<SessionEffect> sessions) {
+/** What a recording determines of the effects of a perturbation on each group of neurons. */
+public final class RecordedEffects {
   /** The neurons of a group in one session. */
   private record Part(Optional<PerturbationTrials> trials, GroupEffect effect, EffectVerdict verdict) {}
 
-  /** The effects in a network that has learned no recording. */
-  public static RecordedEffects withoutRecording(PerturbationResults results) {
-    List<SessionEffect> sessions = results.judgedGroups().stream().flatMap(group -> group.sessions().entrySet().stream())
-        .map(part -> new SessionEffect(part.getKey(), EffectVerdict.of(part.getValue(), Reason.NO_RECORDING))).toList();
-    return new RecordedEffects(
-        results.judgedGroups(), results.judgedGroups().stream().map(group -> EffectVerdict.of(group, Reason.NO_RECORDING)).toList(), sessions);
-  }
+  private final PerturbationResults measured;
+  private final Map<String, PerturbationTrials> recording;
+  private final Reason withoutTrials;
+  private final Lazy<Question> question;
+  private final List<GroupEffect> groups;
+  private final List<EffectVerdict> verdicts = new ArrayList<>();
+  private final List<SessionEffect> sessions = new ArrayList<>();
 
   /**
    * Judges the effects.
@@ -40,37 +34,62 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
    * @param recording the trials of each session by its name, which is empty if there is only one; none if they are not known
    * @param withoutTrials the reason for a session whose trials are not known
    */
-  public static RecordedEffects of(PerturbationResults results, Map<String, PerturbationTrials> recording, Reason withoutTrials) {
-    Question question = Question.of(results);
-    Set<String> reached = results.sessions().entrySet().stream()
-        .filter(session -> Arrays.stream(session.getValue()).anyMatch(question.sources()::get)).map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
-    RecordedEffects all = new RecordedEffects(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (GroupEffect group : results.judgedGroups()) {
-      boolean pooled = !group.sessions().isEmpty() && recording.size() != 1;
-      List<Part> parts = new ArrayList<>();
-      (pooled ? group.sessions() : Map.of("", group)).forEach((name, effect) -> {
-        Optional<PerturbationTrials> trials = pooled ? Optional.ofNullable(recording.get(name)) : recording.values().stream().findFirst();
-        boolean together = !pooled || reached.isEmpty() || reached.contains(name);
-        EffectVerdict verdict = together
-            ? trials.map(known -> known.judge(question, effect)).orElse(EffectVerdict.of(effect, withoutTrials))
-            : EffectVerdict.of(effect, Reason.NOT_RECORDED_TOGETHER);
-        if (together) {
-          parts.add(new Part(trials, effect, verdict));
-        }
-        if (pooled) {
-          all.sessions.add(new SessionEffect(name, verdict));
-        }
-      });
-      all.add(question, group, parts);
+  public RecordedEffects(PerturbationResults measured, Map<String, PerturbationTrials> recording, Reason withoutTrials) {
+    this.measured = measured;
+    this.recording = recording;
+    this.withoutTrials = withoutTrials;
+    question = new Lazy<>(() -> Question.of(measured));
+    groups = new ArrayList<>(measured.groups());
+    for (GroupEffect group : measured.judgedGroups()) {
+      add(group, parts(group));
     }
-    return all;
+  }
+
+  /** The results in which each group has only the neurons of its verdict: those of the pooled sessions that can show the effect. */
+  public PerturbationResults results() {
+    return measured.withGroups(groups);
+  }
+
+  /** One for each of the {@link PerturbationResults#judgedGroups}. */
+  public List<EffectVerdict> verdicts() {
+    return verdicts;
+  }
+
+  /** The effects in each session, group after group; empty unless several are pooled. */
+  public List<SessionEffect> sessions() {
+    return sessions;
+  }
+
+  /** Judges a group in each session, and returns its parts in those that the perturbation reaches. */
+  private List<Part> parts(GroupEffect group) {
+    if (group.sessions().isEmpty() || recording.size() == 1) {
+      return List.of(part(group, recording.values().stream().findFirst()));
+    }
+    List<Part> parts = new ArrayList<>();
+    group.sessions().forEach((name, effect) -> {
+      if (withoutTrials == Reason.NO_RECORDING || reaches(name)) {
+        parts.add(part(effect, Optional.ofNullable(recording.get(name))));
+        sessions.add(new SessionEffect(name, parts.getLast().verdict));
+      } else {
+        sessions.add(new SessionEffect(name, EffectVerdict.of(effect, Reason.NOT_RECORDED_TOGETHER)));
+      }
+    });
+    return parts;
+  }
+
+  /** A change of inputs or of hidden neurons alone reaches all sessions. */
+  private boolean reaches(String session) {
+    Predicate<int[]> hasSources = units -> Arrays.stream(units).anyMatch(question.get().sources()::get);
+    return hasSources.test(measured.sessions().get(session)) || measured.sessions().values().stream().noneMatch(hasSources);
+  }
+
+  private Part part(GroupEffect effect, Optional<PerturbationTrials> trials) {
+    return new Part(trials, effect, trials.map(known -> known.judge(question.get(), effect)).orElse(EffectVerdict.of(effect, withoutTrials)));
   }
 
   /** The sessions that can show an effect are those with perturbed neurons, and among them those whose trials say most of it. */
-  private void add(Question question, GroupEffect whole, List<Part> parts) {
+  private void add(GroupEffect whole, List<Part> parts) {
     if (parts.isEmpty()) {
-      groups.add(whole);
       verdicts.add(EffectVerdict.of(whole, Reason.NOT_RECORDED_TOGETHER));
       return;
     }
@@ -79,9 +98,9 @@ public record RecordedEffects(List<GroupEffect> groups, List<EffectVerdict> verd
     GroupEffect mean = whole.only(shown.stream().map(Part::effect).toList());
     EffectVerdict verdict = shown.size() == 1 ? shown.getFirst().verdict : pooled(mean, shown, best);
     Part largest = Collections.max(shown, Comparator.comparingInt(part -> part.effect.neurons().length));
-    groups.add(mean);
+    groups.set(groups.indexOf(whole), mean);
     verdicts.add(
-        largest.trials.filter(_ -> verdict.reason() == Reason.NO_TRIALS).map(trials -> trials.trialsNeeded(question, largest.effect))
+        largest.trials.filter(_ -> verdict.reason() == Reason.NO_TRIALS).map(trials -> trials.trialsNeeded(question.get(), largest.effect))
             .filter(trials -> trials > 0).map(verdict::needing).orElse(verdict));
   }
 

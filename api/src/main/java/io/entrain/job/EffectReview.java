@@ -60,10 +60,10 @@ final class EffectReview {
 
   RecordedEffects judge(PerturbationResults results) {
     if (results.checkpointLoop() == 0 || !Identifiability.learnedRecording(stored.path())) {
-      return RecordedEffects.withoutRecording(results);
+      return new RecordedEffects(results, Map.of(), Reason.NO_RECORDING);
     }
     boolean isMissed = recording.isEmpty() && !stimulations.isEmpty();
-    return RecordedEffects.of(results, sessions.get(), isMissed ? Reason.MISSING_RECORDING : Reason.NO_TRIALS);
+    return new RecordedEffects(results, sessions.get(), isMissed ? Reason.MISSING_RECORDING : Reason.NO_TRIALS);
   }
 
   private Map<String, PerturbationTrials> sessions() {

@@ -15,7 +15,6 @@ import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
-import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationNames;
@@ -84,7 +83,6 @@ public final class PerturbJob {
    * The effect of one perturbation, which is reported as soon as it is known.
    *
    * @param verdicts for each group of neurons, the change of its rate, and what the recording determines of it
-   * @param groups the same groups with their rates over time
    * @param sessions the same for each session, if several are pooled
    * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
    * @param recorded what is known of the trials that the network has learned
@@ -95,7 +93,6 @@ public final class PerturbJob {
   public record Effect(
       PerturbationResults results,
       List<EffectVerdict> verdicts,
-      List<GroupEffect> groups,
       List<SessionEffect> sessions,
       List<Path> files,
       ExperimentConfig config,
@@ -176,8 +173,9 @@ public final class PerturbJob {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
       EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
-      runner.run(choices, results -> {
-        RecordedEffects judged = review.judge(results);
+      runner.run(choices, tested -> {
+        RecordedEffects judged = review.judge(tested);
+        PerturbationResults results = judged.results();
         List<EffectVerdict> verdicts = judged.verdicts();
         List<Path> files = new ArrayList<>();
         files.add(PerturbationResultsFile.file(folder, results.choice()));
@@ -192,7 +190,7 @@ public final class PerturbJob {
         List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
         List<Warning> caveats = caveats(results, network, neurons);
         Effect effect = new Effect(
-            results, verdicts, judged.groups(), sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
+            results, verdicts,  sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
             caveats);
         saveReview(effect, folder);
         measured.add(effect);

@@ -93,10 +93,10 @@ public final class PerturbationFigure {
    *
    * @return the files written: this figure, that of the recovery if it is defined, and the tables
    */
-  public static List<Path> writeSummary(PerturbationResults results, List<GroupEffect> groups, Path directory, Format format) {
+  public static List<Path> writeSummary(PerturbationResults results, Path directory, Format format) {
     Path base = PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName());
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results, groups);
+    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results);
     List<Path> files = new ArrayList<>(figure.write(base.resolveSibling(base.getFileName() + "-effects"), format));
     if (results.recovery().isDefined()) {
       files.addAll(
@@ -107,8 +107,8 @@ public final class PerturbationFigure {
     return files;
   }
 
-  private Figure summary(PerturbationResults results, List<GroupEffect> groups) {
-    List<Panel> panels = groups.stream().map(group -> {
+  private Figure summary(PerturbationResults results) {
+    List<Panel> panels = results.judgedGroups().stream().map(group -> {
       CurvePlot plot = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
       String title = String.format(Locale.ROOT, "%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
       return new Panel(title, null, shaded(plot.finishFromZero(x, MAX_TICKS)));

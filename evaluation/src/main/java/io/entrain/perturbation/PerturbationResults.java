@@ -62,6 +62,12 @@ public record PerturbationResults(
     }).sorted(Comparator.comparing(GroupEffect::kind)).toList();
   }
 
+  public PerturbationResults withGroups(List<GroupEffect> others) {
+    return new PerturbationResults(
+        choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, tasks, others, sessions, recovery, timeJump,
+        whyUntrained, recordedNeurons);
+  }
+
   /** The groups that are areas; none if the network has only one. */
   public List<GroupEffect> areas() {
     return groups.stream().filter(group -> group.kind() == GroupEffect.Kind.AREA).toList();

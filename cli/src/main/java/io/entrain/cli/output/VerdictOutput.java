@@ -100,7 +100,7 @@ public final class VerdictOutput extends JobConsole {
     }
     List<Path> files = new ArrayList<>(effect.files());
     if (figures != null) {
-      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, effect.groups(), directory, figures));
+      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, directory, figures));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
       if (results.recovery().isDefined()) {
