@@ -136,9 +136,9 @@ class PerturbationResults:
     ``name``: the name of its files. ``neurons``: the perturbed neurons. ``times_ms`` (time): centres of bins, ms after the end of the
     stimulus. ``rates_hz``, ``change_hz`` and ``change_error_hz`` (conditions, time, neurons): rate of each neuron of the network without
     the perturbation, its change, and the standard error of the change. ``mean_rate_hz``, ``mean_change_hz`` and ``mean_change_error_hz``
-    (conditions, time): the same on average over the other neurons, those that are not perturbed. ``beyond`` (conditions, sets, time): share
-    of them whose rate changed by more than three standard errors; sets are the perturbation, a sham that differs only in noise, and the
-    controls.
+    (conditions, time): the same on average over the other neurons, those that are not perturbed; in a pooled network, over those of the
+    sessions that can show the effect. ``beyond`` (conditions, sets, time): share of all other neurons whose rate changed by more than three
+    standard errors; sets are the perturbation, a sham that differs only in noise, and the controls.
     ``period_beyond`` (conditions, sets, 3): the same before, during and after the perturbation; likewise ``period_change_hz``,
     ``correlation_alone`` and ``correlation_changed``. ``half_time_ms`` (conditions): time until half of the effect is gone; infinite if it
     is longer than the trial, NaN if there is none.
@@ -283,7 +283,7 @@ class PerturbationResults:
         """Draws a mean rate with and without the perturbation, its period, the verdicts, and the course of the recovery if there is one.
 
         ``ax``: axes to draw on, one for each condition, and perhaps one more for the recovery. ``neurons``: those to average, as rows of a
-        table, indices or a Boolean mask; by default all that are not perturbed. Only their mean has a band for its standard error. Needs
+        table, indices or a Boolean mask; by default those of ``mean_rate_hz``. Only their mean has a band for its standard error. Needs
         Matplotlib; returns its figure.
         """
         from . import figures

@@ -27,6 +27,7 @@ public final class RecordedEffects {
   private final List<GroupEffect> groups;
   private final List<EffectVerdict> verdicts = new ArrayList<>();
   private final List<SessionEffect> sessions = new ArrayList<>();
+  private final List<GroupEffect> shownAreas = new ArrayList<>();
 
   /**
    * Judges the effects.
@@ -43,9 +44,15 @@ public final class RecordedEffects {
     for (GroupEffect group : measured.judgedGroups()) {
       add(group, parts(group));
     }
+    if (!shownAreas.isEmpty()) {
+      groups.set(0, groups.getFirst().only(shownAreas));
+    }
   }
 
-  /** The results in which each group has only the neurons of its verdict: those of the pooled sessions that can show the effect. */
+  /**
+   * The results in which each group has only the neurons of its verdict: those of the pooled sessions that can show the effect. The group
+   * of all other neurons has those of the areas that can.
+   */
   public PerturbationResults results() {
     return measured.withGroups(groups);
   }
@@ -99,6 +106,9 @@ public final class RecordedEffects {
     EffectVerdict verdict = shown.size() == 1 ? shown.getFirst().verdict : pooled(mean, shown, best);
     Part largest = Collections.max(shown, Comparator.comparingInt(part -> part.effect.neurons().length));
     groups.set(groups.indexOf(whole), mean);
+    if (mean.kind() == GroupEffect.Kind.AREA) {
+      shownAreas.add(mean);
+    }
     verdicts.add(
         largest.trials.filter(_ -> verdict.reason() == Reason.NO_TRIALS).map(trials -> trials.trialsNeeded(question.get(), largest.effect))
             .filter(trials -> trials > 0).map(verdict::needing).orElse(verdict));

@@ -33,8 +33,9 @@ const Perturbations = () => {
     <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
       ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true },
       { name: "recovery in the network", wide: true }]} />
-    <p class="soft">The figures show the mean rate of all neurons that are neither perturbed nor hidden. Those of perturbations with a
-      recovery also show how much of the difference between conditions is left. Dashed lines enclose the perturbation.</p>
+    <p class="soft">The figures show the mean rate of the neurons that are neither perturbed nor hidden; of pooled sessions, only those
+      count that can show the effect. Figures of perturbations with a recovery also show how much of the difference between conditions is
+      left. Dashed lines enclose the perturbation.</p>
     <div class="charts">${figures.map(figure => html`<${Chart} ...${figure}
       x=${data.test ? timeLabel() : "time (ms)"} />`)}</div>
   </section>`;

@@ -178,7 +178,7 @@ public final class PerturbJob {
         PerturbationResults results = judged.results();
         List<EffectVerdict> verdicts = judged.verdicts();
         List<Path> files = new ArrayList<>();
-        files.add(PerturbationResultsFile.file(folder, results.choice()));
+        files.add(PerturbationResultsFile.write(folder, results));
         files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * <tr><td>{@code rate_hz}, {@code change_hz}, {@code change_error_hz} (tasks, bins, N)</td><td>rate of each neuron without the
  *     perturbation, its change, and the standard error of the change over pairs of trials</td></tr>
  * <tr><td>{@code mean_rate_hz}, {@code mean_change_hz}, {@code mean_change_error_hz} (tasks, bins)</td><td>the same on average over the
- *     other neurons</td></tr>
+ *     other neurons; of pooled sessions, only those count that can show the effect</td></tr>
  * <tr><td>{@code beyond} (tasks, sets, bins)</td><td>share of the other neurons whose rate changed by more than three standard
  *     errors</td></tr>
  * <tr><td>{@code period_beyond}, {@code period_change_hz}, {@code period_change_error_hz}, {@code correlation_alone}, {@code
@@ -206,10 +206,10 @@ public final class PerturbationResultsFile {
   }
 
   /**
-   * Writes results to a data directory. The file of an earlier test of the same perturbation is replaced. Its verdicts are deleted, so that
-   * an interruption does not leave them beside other numbers.
+   * Writes results to a data directory, and returns the file. That of an earlier test of the same perturbation is replaced. Its verdicts
+   * are deleted, so that an interruption does not leave them beside other numbers.
    */
-  static void write(Path directory, PerturbationResults results) {
+  public static Path write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
     Path review = reviewFile(directory, results.choice());
     Directories.remove(review);
@@ -255,6 +255,7 @@ public final class PerturbationResultsFile {
         .doubles("recovery", new double[] {results.recovery().atEnd().mean(), results.recovery().atEnd().error()})
         .doubles("recovery_period_ms", new double[] {results.recovery().fromMs(), results.recovery().toMs()})
         .write(file(directory, results.choice()));
+    return file(directory, results.choice());
   }
 
   private static Stream<Effect> sets(TaskEffects task) {

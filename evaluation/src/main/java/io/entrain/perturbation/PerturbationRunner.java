@@ -58,7 +58,7 @@ public final class PerturbationRunner {
   private final TestedNetwork intact;
   private final Path directory;
 
-  /** Gets the files; usually the data directory. */
+  /** Gets the files of spikes; usually the data directory. */
   private final Path destination;
   /** Without the tasks in which neurons were stimulated. */
   private final Experiment experiment;
@@ -123,7 +123,7 @@ public final class PerturbationRunner {
   }
 
   /**
-   * Tests perturbations one after the other, and writes a file with the results of each. All are checked before the first trial.
+   * Tests perturbations one after the other. All are checked before the first trial.
    *
    * @param results receives the results of each perturbation as soon as they are complete
    */
@@ -143,9 +143,7 @@ public final class PerturbationRunner {
       for (PlannedPerturbation perturbation : group) {
         Reference reference = references.get(periods.indexOf(Steps.of(perturbation)));
         TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
-        PerturbationResults tested = test(perturbation, reference, changed, attributes, cutSynapses.get(index++));
-        PerturbationResultsFile.write(destination, tested);
-        results.accept(tested);
+        results.accept(test(perturbation, reference, changed, attributes, cutSynapses.get(index++)));
       }
     }
   }

@@ -37,6 +37,7 @@ class PerturbationRunnerTest {
     List<PerturbationResults> results = new ArrayList<>();
     new PerturbationRunner(LocalExperiment.open(directory), options, ProgressListener.NONE)
         .run(List.of(new PerturbationChoice("", change, fromMs, toMs)), results::add);
+    PerturbationResultsFile.write(directory, results.getFirst());
     return results.getFirst();
   }
 
@@ -151,7 +152,7 @@ class PerturbationRunnerTest {
     AtomicInteger simulated = new AtomicInteger();
 
     new PerturbationRunner(LocalExperiment.open(directory), pairs(3, 2), (_, _, _) -> simulated.incrementAndGet())
-        .run(choices, _ -> {});
+        .run(choices, results -> PerturbationResultsFile.write(directory, results));
 
     assertThat(simulated).hasValue(3 * (2 + choices.size()));
     for (PerturbationChoice choice : choices) {

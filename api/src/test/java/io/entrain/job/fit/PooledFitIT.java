@@ -14,12 +14,14 @@ import io.entrain.PerturbationEffect;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.fit.FitSpec;
+import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.SyntheticSessions;
+import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeOrigin;
@@ -109,10 +111,22 @@ class PooledFitIT {
     Path table = data.table("sessions", "source,trials,area", List.of("a/spikes.csv,a/trials.csv,A", "b/spikes.csv,b/trials.csv,B"));
     ConversionResult study = Entrain.convertSessions(table, folder.resolve("study.h5"), ConvertOptions.defaults().folds(3));
     assertThat(fit("network", study, 10, 2).singleTrials().orElseThrow().isDetermined()).isTrue();
-    List<EffectVerdict> effects = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").during(100, 300)).verdicts();
+    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").during(100, 300));
+    List<EffectVerdict> effects = effect.verdicts();
     assertThat(effects).extracting(EffectVerdict::reason).containsExactly(Reason.NO_TRIALS, Reason.NOT_RECORDED_TOGETHER);
     assertThat(effects.getFirst().changeHz()).isLessThan(-1);
     assertThat(effects.getLast().changeHz()).isZero();
+    assertThatCurvesShow(effects.getFirst(), effect, 100, 300);
+  }
+
+  /** The report and Python draw these datasets. The network has one condition. */
+  private void assertThatCurvesShow(EffectVerdict verdict, PerturbationEffect effect, double fromMs, double toMs) {
+    double[] timesMs = effect.timesMs();
+    int[] during = IntStream.range(0, timesMs.length).filter(bin -> timesMs[bin] > fromMs && timesMs[bin] < toMs).toArray();
+    try (Hdf5File file = Hdf5File.open(folder.resolve("network/perturbations/" + effect.name() + ".h5"))) {
+      assertThat(Vectors.mean(Vectors.select(file.doubles("mean_rate_hz"), during))).isCloseTo(verdict.rateHz(), within(1e-9));
+      assertThat(Vectors.mean(Vectors.select(file.doubles("mean_change_hz"), during))).isCloseTo(verdict.changeHz(), within(1e-9));
+    }
   }
 
   @Test
@@ -161,6 +175,7 @@ class PooledFitIT {
     EffectVerdict pooled = effect.verdicts().getFirst();
     assertThat(pooled.neurons() + " " + pooled.reason()).isEqualTo("6 CONFIRMED");
     assertThat(pooled.changeHz()).isCloseTo((sessions.getFirst().changeHz() + sessions.getLast().changeHz()) / 2, within(1e-9));
+    assertThatCurvesShow(pooled, effect, 200, 400);
     assertThat(-10.0).isBetween(pooled.rangeLowHz(), pooled.rangeHighHz());
     assertThat(pooled.rangeHighHz() - pooled.rangeLowHz()).isLessThan(sessions.getFirst().rangeHighHz() - sessions.getFirst().rangeLowHz());
   }

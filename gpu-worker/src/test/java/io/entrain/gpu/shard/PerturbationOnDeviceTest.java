@@ -34,7 +34,7 @@ class PerturbationOnDeviceTest {
     PerturbationChoice choice = new PerturbationChoice("", change, null, null);
     new PerturbationRunner(LocalExperiment.open(directory, backend), new PerturbationOptions(2, 0, null, 1, null, null, null), ProgressListener.NONE)
         .run(List.of(choice), results::add);
-    return Files.readAllBytes(PerturbationResultsFile.file(directory, choice));
+    return Files.readAllBytes(PerturbationResultsFile.write(directory, results.getLast()));
   }
 
   @Test
