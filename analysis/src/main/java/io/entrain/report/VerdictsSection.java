@@ -25,15 +25,7 @@ final class VerdictsSection {
     String[] names = new String[rows.rows()];
     Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
     ObjectNode json = ReportData.table(rows.with("perturbation", names));
-    PerturbationResultsFile.meanTimeCourse(verdicts).ifPresent(mean -> {
-      ObjectNode course = json.putObject("course");
-      course.set("times_ms", Series.numbers(mean.timesMs()));
-      course.set("mean_rate_hz", Series.numbers(mean.rateHz()));
-      course.set("mean_change_hz", Series.numbers(mean.changeHz()));
-      course.set("recovery", Series.numbers(mean.recovery()));
-      course.set("final_recovery", Series.numbers(mean.finalRecovery()));
-      course.set("recovery_period_ms", Series.numbers(mean.recoveryPeriodMs()));
-    });
+    PerturbationResultsFile.meanTimeCourses(verdicts).forEach((name, values) -> json.withObjectProperty("course").set(name, Series.numbers(values)));
     Path review = PerturbationResultsFile.beside(verdicts, ".json");
     if (Files.exists(review)) {
       json.putArray("notes").addAll(ReportData.read(review).findParents("kind"));

@@ -14,6 +14,7 @@ import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.TestResults;
+import io.entrain.perturbation.Estimate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,14 +88,17 @@ public final class ComparisonTables {
         "denoised_difference_error", "explained_of_total", "psth_explained_of_total", "denoised_explained_of_total");
     for (VarianceShare share : shares) {
       table.add(
-          share.trialCount(), share.neuronCount(), 100 * share.explainable().value(), 100 * share.explainable().error(),
-          100 * share.explained().value(), 100 * share.explained().error(),
-          share.trials() + " trials, " + share.neurons() + " neurons", 100 * share.explainedByMean().value(),
-          100 * share.explainedByMean().error(), 100 * share.explainedByDenoised().value(), 100 * share.explainedByDenoised().error(),
-          share.neurons(), 100 * share.reportedDifference().value(), 100 * share.reportedDifference().error(),
+          share.trialCount(), share.neuronCount(), percent(share.explainable()),
+          percent(share.explained()),
+          share.trials() + " trials, " + share.neurons() + " neurons", percent(share.explainedByMean()), percent(share.explainedByDenoised()),
+          share.neurons(), percent(share.reportedDifference()),
           100 * share.ofTotal().network(), 100 * share.ofTotal().mean(), 100 * share.ofTotal().denoised());
     }
     return table;
+  }
+
+  private static Estimate percent(VarianceShare.Share share) {
+    return new Estimate(100 * share.value(), 100 * share.error());
   }
 
   private static CsvTable neurons(ComparisonResults results) {

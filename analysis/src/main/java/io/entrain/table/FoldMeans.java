@@ -28,7 +28,6 @@ public final class FoldMeans {
   private static final String NETWORK = "explained";
   private static final String PSTH = "psth_explained";
   private static final String DENOISED = "denoised_explained";
-  private static final Estimate UNKNOWN = new Estimate(Double.NaN, Double.NaN);
 
   /** A row of a table of shares of variance, and the fold that it belongs to. */
   record Row(int fold, AttributeTable table, int index) {
@@ -113,7 +112,7 @@ public final class FoldMeans {
         .map(row -> new Estimate(row.share(EXPLAINABLE), row.share(EXPLAINABLE + "_error"))).toList();
     Estimate signal = Estimate.average(signals);
     if (!(signal.mean() > 2 * signal.error())) {
-      return UNKNOWN;
+      return Estimate.UNKNOWN;
     }
     double[] parts = folds.stream().mapToDouble(seeds -> Vectors.mean(seeds, part)).toArray();
     Share share = Share.of(parts, signals.stream().mapToDouble(Estimate::mean).toArray());

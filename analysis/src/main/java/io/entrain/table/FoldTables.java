@@ -48,13 +48,12 @@ public final class FoldTables {
         EffectVerdict effect = fit.effect();
         table.add(
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
-            fit.checkpointLoop(), fit.weightsDigest(), effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(),
-            effect.highHz(), VerdictTable.name(effect.verdict()), VerdictTable.name(effect.reason()),
+            fit.checkpointLoop(), fit.weightsDigest(), VerdictTable.cells(effect),
             releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no",
             effect.rangeLowHz(), effect.rangeHighHz());
       }
     }
-    Path file = PerturbationResultsFile.file(directory, choice).resolveSibling(choice.fileName() + EFFECTS_SUFFIX);
+    Path file = PerturbationResultsFile.file(directory, choice, EFFECTS_SUFFIX);
     Directories.create(Directories.of(file));
     return table.write(file);
   }

@@ -7,6 +7,7 @@ import io.entrain.perturbation.GroupCounts;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 public final class PerturbationTables {
   private PerturbationTables() {}
 
-  /** Writes the tables. Their names begin with {@code base}. With recorded trials, bins also get their time from the event. */
-  public static List<Path> write(PerturbationResults results, Path base, Optional<RecordedTrials> recorded) {
+  /** Writes the tables into a data directory. With recorded trials, bins also get their time from the event. */
+  public static List<Path> write(PerturbationResults results, Path directory, Optional<RecordedTrials> recorded) {
     Clock clock = new Clock(results.bins(), recorded);
     Map<String, CsvTable> tables =
         new TreeMap<>(Map.of("", summary(results), "-areas", areas(results, clock), "-neurons", neurons(results, clock)));
@@ -35,7 +36,7 @@ public final class PerturbationTables {
       tables.put("-recovery", recovery(results, clock));
     }
     return tables.entrySet().stream()
-        .map(table -> table.getValue().write(base.resolveSibling(base.getFileName() + table.getKey() + ".csv"))).toList();
+        .map(table -> table.getValue().write(PerturbationResultsFile.file(directory, results.choice(), table.getKey() + ".csv"))).toList();
   }
 
   /** A row for each task, period, and set of neurons: the perturbed ones, none (sham), and the controls. */

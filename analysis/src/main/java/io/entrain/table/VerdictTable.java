@@ -32,13 +32,10 @@ public final class VerdictTable {
     for (EffectVerdict each : verdicts) {
       table.add(
           results.choice().change().text(), originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING)),
-          originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), each.neurons(), each.rateHz(),
-          each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()), name(each.reason()), each.explanation(),
-          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(),
-          each.rangeHighHz());
+          originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), cells(each), each.explanation(),
+          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(), each.rangeHighHz());
     }
-    String name = results.choice().fileName() + PerturbationResultsFile.VERDICTS_SUFFIX;
-    return table.write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(name));
+    return table.write(PerturbationResultsFile.file(directory, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX));
   }
 
   /** Writes the effects in each session of a pooled network, and returns the file. */
@@ -49,16 +46,16 @@ public final class VerdictTable {
     for (SessionEffect row : effects) {
       EffectVerdict each = row.effect();
       table.add(
-          row.session(), each.group(), each.neurons(), each.rateHz(), each.changeHz(), each.lowHz(), each.highHz(), name(each.verdict()),
-          name(each.reason()), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(), each.rangeLowHz(),
+          row.session(), each.group(), cells(each), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(), each.rangeLowHz(),
           each.rangeHighHz());
     }
-    return table
-        .write(PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName() + "-sessions.csv"));
+    return table.write(PerturbationResultsFile.file(directory, results.choice(), "-sessions.csv"));
   }
 
-  /** A verdict or a reason as tables spell it. */
-  static String name(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+  /** The cells from {@code neurons} to {@code reason}, which all tables of effects have. */
+  static List<Object> cells(EffectVerdict effect) {
+    return List.of(
+        effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(), effect.verdict().name().toLowerCase(Locale.ROOT),
+        effect.reason().name().toLowerCase(Locale.ROOT));
   }
 }

@@ -48,6 +48,8 @@ public final class PerturbationFigure {
   private static final Color SHADE = new Color(0xEE, 0xEE, 0xEE);
   private static final Color PALE_ORANGE = new Color(0xF5, 0xD9, 0x9E);
 
+  private final PerturbationResults results;
+  private final Path directory;
   private final TimeBins bins;
   private final Optional<RecordedTrials> recorded;
   private final double startMs;
@@ -55,10 +57,11 @@ public final class PerturbationFigure {
   private final NiceScale x;
   private final double[] centres;
 
-  /** {@code recorded}: the event of recorded trials from which time counts, if there is one. */
-  private PerturbationFigure(TimeBins bins, Optional<RecordedTrials> recorded) {
-    this.bins = bins;
-    this.recorded = recorded;
+  private PerturbationFigure(PerturbationResults results, Path directory) {
+    this.results = results;
+    this.directory = directory;
+    bins = results.bins();
+    recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     startMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
     msPerUnit = bins.edgeMs(bins.count()) >= LONG_MS ? 1000 : 1;
     x = NiceScale.exactly(time(0), time(bins.edgeMs(bins.count())), MAX_TICKS);
@@ -78,13 +81,9 @@ public final class PerturbationFigure {
    * @throws FigureException if this machine cannot draw
    */
   public static List<Path> write(PerturbationResults results, Path directory, Format format, boolean doubtful) {
-    Path file = PerturbationResultsFile.file(directory, results.choice());
-    Path base = file.resolveSibling(results.choice().fileName());
-    List<String> names = TaskNames.of(directory, results.tasks().size());
-    Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    Figure figure = new PerturbationFigure(results.bins(), recorded).figure(results, names, doubtful);
-    List<Path> files = new ArrayList<>(figure.write(base, format));
-    files.addAll(PerturbationTables.write(results, base, recorded));
+    PerturbationFigure drawing = new PerturbationFigure(results, directory);
+    List<Path> files = new ArrayList<>(drawing.details(doubtful).write(drawing.base(""), format));
+    files.addAll(PerturbationTables.write(results, directory, drawing.recorded));
     return files;
   }
 
@@ -94,20 +93,20 @@ public final class PerturbationFigure {
    * @return the files written: this figure, that of the recovery if it is defined, and the tables
    */
   public static List<Path> writeSummary(PerturbationResults results, Path directory, Format format) {
-    Path base = PerturbationResultsFile.file(directory, results.choice()).resolveSibling(results.choice().fileName());
-    Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
-    Figure figure = new PerturbationFigure(results.bins(), recorded).summary(results);
-    List<Path> files = new ArrayList<>(figure.write(base.resolveSibling(base.getFileName() + "-effects"), format));
+    PerturbationFigure drawing = new PerturbationFigure(results, directory);
+    List<Path> files = new ArrayList<>(drawing.summary().write(drawing.base("-effects"), format));
     if (results.recovery().isDefined()) {
-      files.addAll(
-          new PerturbationFigure(results.bins(), recorded).recovery(results)
-              .write(base.resolveSibling(base.getFileName() + "-recovery"), format));
+      files.addAll(drawing.recovery().write(drawing.base("-recovery"), format));
     }
-    files.addAll(PerturbationTables.write(results, base, recorded));
+    files.addAll(PerturbationTables.write(results, directory, drawing.recorded));
     return files;
   }
 
-  private Figure summary(PerturbationResults results) {
+  private Path base(String ending) {
+    return PerturbationResultsFile.file(directory, results.choice(), ending);
+  }
+
+  private Figure summary() {
     List<Panel> panels = results.judgedGroups().stream().map(group -> {
       CurvePlot plot = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
       String title = String.format(Locale.ROOT, "%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
@@ -119,20 +118,16 @@ public final class PerturbationFigure {
             Entry.lineInBand("without", Theme.LINE, Theme.BLACK, Theme.PALE_GREY),
             Entry.lineInBand("with perturbation \u00b1 s.e.m.", Theme.LINE, Theme.BLUE, Theme.PALE_BLUE),
             Entry.band("perturbation", SHADE)));
-    String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
     CaptionedPage page = new CaptionedPage(
         List.of(results.choice().change().text()),
-        new PanelGrid(panels, Math.ceilDiv(panels.size(), rows), rows, legend, label, "mean rate (Hz)"));
-    return new Figure(
-        results.choice().toString(), description(results), panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
+        new PanelGrid(panels, Math.ceilDiv(panels.size(), rows), rows, legend, timeLabel(),  "mean rate (Hz)"));
+    return figure( panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
         page.height() + STRIPS + rows * SUMMARY_ROW_HEIGHT, List.of(page));
   }
 
-  private Figure recovery(PerturbationResults results) {
-    CurvePlot plot = new CurvePlot();
-    double[] ends = {x.range().getLowerBound(), x.range().getUpperBound()};
-    plot.line("none", ends, level(0), Theme.THIN_LINE, Theme.DARK_GREY);
-    plot.line("without", ends, level(1), Theme.LINE, Theme.BLACK);
+  private Figure recovery() {
+    CurvePlot plot = withZeroLine("none");
+    plot.line("without", wholeTrial(), level(1), Theme.LINE, Theme.BLACK);
     draw(plot, List.of(defined("with", results.recovery().course(), Theme.BLUE)));
     Legend legend = new Legend(
         List.of(
@@ -141,27 +136,46 @@ public final class PerturbationFigure {
     List<Panel> panels = List.of(new Panel(null, null, shaded(plot.finish(x, MAX_TICKS))));
     CaptionedPage page = new CaptionedPage(
         List.of(results.choice().change().text(), "Recovery in the network"),
-        new PanelGrid(panels, 1, 1, legend, TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s"), "difference between conditions"));
-    return new Figure(
-        results.choice().toString(), description(results), COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
+        new PanelGrid(panels, 1, 1, legend, timeLabel(), "difference between conditions"));
+    return figure( COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
   }
 
-  private static String description(PerturbationResults results) {
-    return results.trials() + " pairs of trials, parameters " + results.parametersDigest();
+  private Figure figure(double width, double height, List<Figure.Page> pages) {
+    String description = results.trials() + " pairs of trials, parameters " + results.parametersDigest();
+    return new Figure(results.choice().toString(), description, width, height, pages);
   }
 
-  private Figure figure(PerturbationResults results, List<String> names, boolean doubtful) {
+  private String timeLabel() {
+    return TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
+  }
+
+  /** A plot with a thin line at 0, which has this name. */
+  private CurvePlot withZeroLine(String name) {
+    CurvePlot plot = new CurvePlot();
+    plot.line(name, wholeTrial(), level(0), Theme.THIN_LINE, Theme.DARK_GREY);
+    return plot;
+  }
+
+  private double[] wholeTrial() {
+    return new double[] {x.range().getLowerBound(), x.range().getUpperBound()};
+  }
+
+  private boolean hasPositions() {
+    return results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0);
+  }
+
+  private Figure details(boolean doubtful) {
     int tasks = results.tasks().size();
     List<List<Panel>> rows = new ArrayList<>();
     rows.add(results.groups().getFirst().tasks().stream().map(this::rates).toList());
-    rows.add(IntStream.range(0, tasks).mapToObj(task -> changes(areas(results), task)).toList());
+    rows.add(IntStream.range(0, tasks).mapToObj(this::changes).toList());
     rows.add(results.tasks().stream().map(this::shares).toList());
     rows.add(results.tasks().stream().map(this::correlations).toList());
-    if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
+    if (hasPositions()) {
       rows.add(results.tasks().stream().map(this::positions).toList());
     }
     rows.forEach(this::equalise);
-    String label = TimeAxis.label(recorded, msPerUnit == 1 ? "ms" : "s");
+    List<String> names = TaskNames.of(directory, tasks);
     int columns = Math.ceilDiv(tasks, Math.ceilDiv(tasks, MOST_COLUMNS));
     List<CaptionedPage> pages = new ArrayList<>();
     for (int first = 0; first < tasks; first += columns) {
@@ -173,12 +187,11 @@ public final class PerturbationFigure {
           panels.add(new Panel(row == 0 && tasks > 1 ? names.get(task) : null, task == first ? panel.yLabel() : null, panel.plot()));
         }
       }
-      PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(results), label, null);
+      PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(), timeLabel(),  null);
       pages.add(new CaptionedPage(caption(results.choice().change(), doubtful), grid));
     }
     double height = pages.getFirst().height() + STRIPS + rows.size() * ROW_HEIGHT;
-    return new Figure(
-        results.choice().toString(), description(results), tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
+    return figure( tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
   }
 
   /** The time is left out: the shade shows it, on the clock of the figure. */
@@ -195,7 +208,7 @@ public final class PerturbationFigure {
         panel -> Theme.withAxes(panel.plot(), x, NiceScale.exactly(range.getLowerBound(), range.getUpperBound(), MAX_TICKS)));
   }
 
-  private static Legend legend(PerturbationResults results) {
+  private Legend legend() {
     String changed = "with perturbation, mean of " + results.trials() + " pairs \u00b1 s.e.m.";
     List<Entry> entries = new ArrayList<>();
     entries.add(Entry.lineInBand("without perturbation", Theme.LINE, Theme.BLACK, Theme.PALE_GREY));
@@ -205,10 +218,10 @@ public final class PerturbationFigure {
     if (!results.controls().isEmpty()) {
       entries.add(Entry.lineInBand(results.controls().size() + " random sets: mean and range", Theme.LINE, Theme.ORANGE, PALE_ORANGE));
     }
-    if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
+    if (hasPositions()) {
       entries.add(Entry.text("last row: only while the tasks differ"));
     }
-    List<GroupEffect> areas = areas(results);
+    List<GroupEffect> areas = areas();
     for (int area = 0; areas.size() > 1 && area < areas.size(); area++) {
       entries.add(Entry.line(areas.get(area).name(), Theme.LINE, colour(area)));
     }
@@ -216,7 +229,7 @@ public final class PerturbationFigure {
   }
 
   /** The areas; if they are not known, all neurons on which the perturbation does not act itself. */
-  private static List<GroupEffect> areas(PerturbationResults results) {
+  private List<GroupEffect> areas() {
     return results.areas().isEmpty() ? results.groups().subList(0, 1) : results.areas();
   }
 
@@ -252,9 +265,9 @@ public final class PerturbationFigure {
     return plot;
   }
 
-  private Panel changes(List<GroupEffect> areas, int task) {
-    CurvePlot plot = new CurvePlot();
-    plot.line("none", new double[] {x.range().getLowerBound(), x.range().getUpperBound()}, new double[2], Theme.THIN_LINE, Theme.DARK_GREY);
+  private Panel changes(int task) {
+    List<GroupEffect> areas = areas();
+    CurvePlot plot = withZeroLine("none");
     draw(plot, IntStream.range(0, areas.size()).mapToObj(area -> {
       Color colour = areas.size() == 1 ? Theme.BLUE : colour(area);
       return new Curve(areas.get(area).name(), centres, areas.get(area).tasks().get(task).changeHz(), colour, pale(colour));
@@ -305,10 +318,8 @@ public final class PerturbationFigure {
   }
 
   private Panel positions(TaskEffects task) {
-    CurvePlot plot = new CurvePlot();
-    double[] ends = {x.range().getLowerBound(), x.range().getUpperBound()};
-    plot.line("other task", ends, level(0), Theme.THIN_LINE, Theme.DARK_GREY);
-    plot.line("without", ends, level(1), Theme.LINE, Theme.BLACK);
+    CurvePlot plot = withZeroLine("other task");
+    plot.line("without", wholeTrial(), level(1), Theme.LINE, Theme.BLACK);
     Curve sham = defined("sham", task.sham().position().changed(), Theme.DARK_GREY);
     plot.line("sham", sham.times, sham.shifted(0), Theme.LINE, sham.line);
     draw(plot, List.of(defined("with", task.perturbation().position().changed(), Theme.BLUE)));
@@ -336,9 +347,8 @@ public final class PerturbationFigure {
   }
 
   private XYPlot shaded(XYPlot plot) {
-    double from = time(bins.edgeMs(bins.begin(Period.DURING)));
-    double to = time(bins.edgeMs(bins.end(Period.DURING)));
-    plot.addDomainMarker(new IntervalMarker(from, to, SHADE), Layer.BACKGROUND);
+    double[] ends = ends(Period.DURING);
+    plot.addDomainMarker(new IntervalMarker(ends[0], ends[1], SHADE), Layer.BACKGROUND);
     return plot;
   }
 }

@@ -3,10 +3,7 @@ package io.entrain.perturbation;
 import io.entrain.perturbation.TimeBins.Period;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,7 +25,7 @@ public record Effect(
     int pairs,
     int events,
     Estimate eventChangeHz,
-    Map<Period, PeriodEffect> periods,
+    List<PeriodEffect> periods,
     double[] beyond,
     List<Estimate> squaresHz2,
     TaskPosition position) {
@@ -41,13 +38,11 @@ public record Effect(
    * @param correlationChanged the same with the perturbation
    */
   public record PeriodEffect(double beyond, Estimate changeHz, Estimate correlationAlone, Estimate correlationChanged) {
-    private static final Estimate NONE = new Estimate(Double.NaN, Double.NaN);
-
     private static PeriodEffect of(TrialPairs pairs, int[] neurons, Period period) {
       int from = pairs.bins().begin(period);
       int to = pairs.bins().end(period);
       return from == to
-          ? new PeriodEffect(Double.NaN, NONE, NONE, NONE)
+          ? new PeriodEffect(Double.NaN, Estimate.UNKNOWN, Estimate.UNKNOWN, Estimate.UNKNOWN)
           : new PeriodEffect(
               share(pairs.change(from, to), neurons),
               pairs.counts(neurons).changeHz(from, to),
@@ -69,8 +64,7 @@ public record Effect(
       beyond[bin] = share(change, neurons);
       squares.add(Estimate.of(Arrays.stream(neurons).mapToDouble(neuron -> square(change.of(neuron))).toArray()));
     }
-    Map<Period, PeriodEffect> periods = new EnumMap<>(Period.class);
-    Stream.of(Period.values()).forEach(period -> periods.put(period, PeriodEffect.of(pairs, neurons, period)));
+    List<PeriodEffect> periods = Stream.of(Period.values()).map(period -> PeriodEffect.of(pairs, neurons, period)).toList();
     return new Effect(neurons.length, pairs.count(), pairs.events(), pairs.eventChangeHz(neurons), periods, beyond, squares, position);
   }
 
@@ -86,7 +80,7 @@ public record Effect(
 
   /** The effect in a part of the trial. */
   public PeriodEffect in(Period period) {
-    return Objects.requireNonNull(periods.get(period));
+    return periods.get(period.ordinal());
   }
 
   /**

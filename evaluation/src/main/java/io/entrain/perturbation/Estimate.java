@@ -11,6 +11,8 @@ import java.util.List;
  * @param error its standard error; NaN if there are fewer than two values
  */
 public record Estimate(double mean, double error) {
+  public static final Estimate UNKNOWN = new Estimate(Double.NaN, Double.NaN);
+
   private static final double ERRORS = 3;
 
   /** The mean of values, of which some may be NaN. */
@@ -18,6 +20,14 @@ public record Estimate(double mean, double error) {
     double[] defined = Vectors.defined(values);
     int count = defined.length;
     return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
+  }
+
+  static double[] means(List<Estimate> estimates) {
+    return estimates.stream().mapToDouble(Estimate::mean).toArray();
+  }
+
+  static double[] errors(List<Estimate> estimates) {
+    return estimates.stream().mapToDouble(Estimate::error).toArray();
   }
 
   /** The mean of independent estimates. */

@@ -11,20 +11,18 @@ import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.linalg.Vectors;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.Effect.PeriodEffect;
-import io.entrain.perturbation.TimeBins.Period;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -73,12 +71,17 @@ public final class PerturbationResultsFile {
   private PerturbationResultsFile() {}
 
   public static Path file(Path directory, PerturbationChoice choice) {
-    return directory.resolve(FOLDER).resolve(choice.fileName() + ENDING);
+    return file(directory, choice, ENDING);
+  }
+
+  /** Another file of a perturbation, whose name has this ending. */
+  public static Path file(Path directory, PerturbationChoice choice, String ending) {
+    return directory.resolve(FOLDER).resolve(choice.fileName() + ending);
   }
 
   /** The file with the verdicts and warnings of a perturbation. */
   public static Path reviewFile(Path directory, PerturbationChoice choice) {
-    return directory.resolve(FOLDER).resolve(choice.fileName() + ".json");
+    return file(directory, choice, ".json");
   }
 
   /** Lists the names of the perturbations that were read from a table, in a file that is named after this table. */
@@ -129,49 +132,37 @@ public final class PerturbationResultsFile {
     return all;
   }
 
-  /**
-   * The rate of the neurons that are not perturbed and its change, in each bin and on average over the tasks.
-   *
-   * @param recovery the {@link Recovery} in each bin; empty if it is not defined
-   * @param finalRecovery the same in its final period, and its standard error; empty if it is not defined
-   * @param recoveryPeriodMs the beginning and the end of this period; empty if they are not known
-   */
-  public record MeanTimeCourse(
-      double[] timesMs, double[] rateHz, double[] changeHz, double[] recovery, double[] finalRecovery, double[] recoveryPeriodMs) {}
-
   /** Another file of the perturbation that has this table of verdicts. */
   public static Path beside(Path verdicts, String ending) {
     String name = String.valueOf(verdicts.getFileName());
     return verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ending);
   }
 
-  /** Reads the mean time course that belongs to a table with verdicts; empty if its file is missing. */
-  public static Optional<MeanTimeCourse> meanTimeCourse(Path verdicts) {
+  /**
+   * Reads the series that a report draws for a table of verdicts, by their names; none if the file is missing. Rates are means over the
+   * tasks. The series of the {@link Recovery} are empty if it is not defined, or not stored.
+   */
+  public static Map<String, double[]> meanTimeCourses(Path verdicts) {
     Path path = beside(verdicts, ENDING);
+    Map<String, double[]> series = new LinkedHashMap<>();
     if (!Files.exists(path)) {
-      return Optional.empty();
+      return series;
     }
     try (Hdf5File file = Hdf5File.open(path)) {
       double[] edgesMs = file.doubles("bin_edges_ms");
       int bins = edgesMs.length - 1;
-      double[] timesMs = Vectors.of(bins, bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2);
+      series.put("times_ms", Vectors.of(bins, bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2));
+      for (String name : List.of("mean_rate_hz", "mean_change_hz")) {
+        double[] hz = file.doubles(name);
+        series.put(name, Vectors.of(bins, bin -> Estimate.of(Vectors.of(hz.length / bins, task -> hz[task * bins + bin])).mean()));
+      }
       boolean recovers = file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]);
-      return Optional.of(
-          new MeanTimeCourse(
-              timesMs, meanOverTasks(file.doubles("mean_rate_hz"), bins), meanOverTasks(file.doubles("mean_change_hz"), bins),
-              recovers ? file.doubles("recovery_course") : new double[0], recovers ? file.doubles("recovery") : new double[0],
-              recovers && file.exists("recovery_period_ms") ? file.doubles("recovery_period_ms") : new double[0]));
+      Function<String, double[]> ofRecovery = name -> recovers && file.exists(name) ? file.doubles(name) : new double[0];
+      series.put("recovery", ofRecovery.apply("recovery_course"));
+      series.put("final_recovery", ofRecovery.apply("recovery"));
+      series.put("recovery_period_ms", ofRecovery.apply("recovery_period_ms"));
+      return series;
     }
-  }
-
-  private static double[] meanOverTasks(double[] hz, int bins) {
-    double[] means = new double[bins];
-    for (int bin = 0; bin < bins; bin++) {
-      means[bin] =
-          IntStream.iterate(bin, at -> at < hz.length, at -> at + bins).mapToDouble(at -> hz[at]).filter(Double::isFinite).average()
-              .orElse(Double.NaN);
-    }
-    return means;
   }
 
   static List<String> names(Path directory) {
@@ -202,7 +193,7 @@ public final class PerturbationResultsFile {
 
   /** The folder of other files about a perturbation: the spikes in its trials, and their comparison with a recording. */
   public static Path folder(Path directory, PerturbationChoice choice) {
-    return directory.resolve(FOLDER).resolve(choice.fileName());
+    return file(directory, choice, "");
   }
 
   /**
@@ -211,15 +202,16 @@ public final class PerturbationResultsFile {
    */
   public static Path write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
-    Path review = reviewFile(directory, results.choice());
-    Directories.remove(review);
-    Directories.remove(review.resolveSibling(results.choice().fileName() + VERDICTS_SUFFIX));
+    Directories.remove(reviewFile(directory, results.choice()));
+    Directories.remove(file(directory, results.choice(), VERDICTS_SUFFIX));
     List<TaskEffects> tasks = results.tasks();
+    List<GroupCounts> others = results.groups().getFirst().tasks();
+    Recovery recovery = results.recovery();
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
     int neurons = results.ratesHz().length;
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
-    if (!results.recovery().draws().isEmpty()) {
-      writer.doubles("recovery_draws", results.recovery().draws().stream().mapToDouble(Double::doubleValue).toArray());
+    if (!recovery.draws().isEmpty()) {
+      writer.doubles("recovery_draws", recovery.draws().stream().mapToDouble(Double::doubleValue).toArray());
     }
     results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
     results.weights().addTo(writer)
@@ -230,10 +222,10 @@ public final class PerturbationResultsFile {
         .array("rate_hz", tasks.stream().map(TaskEffects::ratesHz).toArray(double[][][]::new))
         .array("change_hz", rates(tasks, RateChange::meanHz))
         .array("change_error_hz", rates(tasks, RateChange::errorHz))
-        .array("mean_rate_hz", others(results, GroupCounts::aloneHz, Estimate::mean))
-        .array("mean_change_hz", others(results, GroupCounts::changeHz, Estimate::mean))
-        .array("mean_change_error_hz", others(results, GroupCounts::changeHz, Estimate::error))
-        .array("beyond", tasks.stream().map(task -> sets(task).map(Effect::beyond).toArray(double[][]::new)).toArray(double[][][]::new))
+        .array("mean_rate_hz", others.stream().map(GroupCounts::aloneHz).map(Estimate::means).toArray(double[][]::new))
+        .array("mean_change_hz", others.stream().map(GroupCounts::changeHz).map(Estimate::means).toArray(double[][]::new))
+        .array("mean_change_error_hz", others.stream().map(GroupCounts::changeHz).map(Estimate::errors).toArray(double[][]::new))
+        .array("beyond", series(tasks, Effect::beyond))
         .array("period_beyond", periods(tasks, PeriodEffect::beyond))
         .array("period_change_hz", periods(tasks, effect -> effect.changeHz().mean()))
         .array("period_change_error_hz", periods(tasks, effect -> effect.changeHz().error()))
@@ -244,16 +236,16 @@ public final class PerturbationResultsFile {
         .doubles("half_time_ms", tasks.stream().mapToDouble(TaskEffects::halfTimeMs).toArray())
         .ints("other_task", tasks.stream().mapToInt(task -> task.perturbation().position().other()).toArray())
         .array("task_distance_hz", tasks.stream().map(task -> task.perturbation().position().distanceHz()).toArray(double[][]::new))
-        .array("position", positions(tasks, Estimate::mean))
-        .array("position_error", positions(tasks, Estimate::error))
-        .array("period_position", periods(tasks, (effect, period) -> effect.position().in(period).mean()))
-        .array("period_position_error", periods(tasks, (effect, period) -> effect.position().in(period).error()))
+        .array("position", series(tasks, effect -> Estimate.means(effect.position().changed())))
+        .array("position_error", series(tasks, effect -> Estimate.errors(effect.position().changed())))
+        .array("period_position", series(tasks, effect -> Estimate.means(effect.position().periods())))
+        .array("period_position_error", series(tasks, effect -> Estimate.errors(effect.position().periods())))
         .array("nearer_other_alone", ofSets(tasks, effect -> effect.position().nearerAlone()))
         .array("nearer_other_changed", ofSets(tasks, effect -> effect.position().nearerChanged()))
-        .doubles("recovery_course", results.recovery().course().stream().mapToDouble(Estimate::mean).toArray())
-        .doubles("recovery_course_error", results.recovery().course().stream().mapToDouble(Estimate::error).toArray())
-        .doubles("recovery", new double[] {results.recovery().atEnd().mean(), results.recovery().atEnd().error()})
-        .doubles("recovery_period_ms", new double[] {results.recovery().fromMs(), results.recovery().toMs()})
+        .doubles("recovery_course", Estimate.means(recovery.course()))
+        .doubles("recovery_course_error", Estimate.errors(recovery.course()))
+        .doubles("recovery", new double[] {recovery.atEnd().mean(), recovery.atEnd().error()})
+        .doubles("recovery_period_ms", new double[] {recovery.fromMs(), recovery.toMs()})
         .write(file(directory, results.choice()));
     return file(directory, results.choice());
   }
@@ -266,17 +258,9 @@ public final class PerturbationResultsFile {
     return tasks.stream().map(task -> task.neurons().stream().map(values).toArray(double[][]::new)).toArray(double[][][]::new);
   }
 
-  /** Means over the neurons on which the effect is measured. */
-  private static double[][] others(PerturbationResults results, Function<GroupCounts, List<Estimate>> series, ToDoubleFunction<Estimate> value) {
-    return results.groups().getFirst().tasks().stream().map(task -> series.apply(task).stream().mapToDouble(value).toArray())
-        .toArray(double[][]::new);
-  }
-
-  private static double[][][] positions(List<TaskEffects> tasks, ToDoubleFunction<Estimate> value) {
-    return tasks.stream()
-        .map(
-            task -> sets(task).map(effect -> effect.position().changed().stream().mapToDouble(value).toArray()).toArray(double[][]::new))
-        .toArray(double[][][]::new);
+  /** Returns {@code [task][set][index]}. */
+  private static double[][][] series(List<TaskEffects> tasks, Function<Effect, double[]> values) {
+    return tasks.stream().map(task -> sets(task).map(values).toArray(double[][]::new)).toArray(double[][][]::new);
   }
 
   private static double[][] ofSets(List<TaskEffects> tasks, ToDoubleFunction<Effect> value) {
@@ -284,15 +268,6 @@ public final class PerturbationResultsFile {
   }
 
   private static double[][][] periods(List<TaskEffects> tasks, ToDoubleFunction<PeriodEffect> value) {
-    return periods(tasks, (effect, period) -> value.applyAsDouble(effect.in(period)));
-  }
-
-  private static double[][][] periods(List<TaskEffects> tasks, ToDoubleBiFunction<Effect, Period> value) {
-    return tasks.stream()
-        .map(
-            task -> sets(task)
-                .map(effect -> Stream.of(Period.values()).mapToDouble(period -> value.applyAsDouble(effect, period)).toArray())
-                .toArray(double[][]::new))
-        .toArray(double[][][]::new);
+    return series(tasks, effect -> effect.periods().stream().mapToDouble(value).toArray());
   }
 }

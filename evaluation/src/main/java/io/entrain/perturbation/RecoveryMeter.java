@@ -13,8 +13,6 @@ import java.util.stream.IntStream;
  * conditions, which comes from other trials. A change that all conditions share has no effect. Trials are {@code [task][trial]}.
  */
 final class RecoveryMeter {
-  private static final Estimate UNDEFINED = new Estimate(Double.NaN, Double.NaN);
-
   /** The conditions differ as long as their squared distance has this fraction of its largest value after the perturbation. */
   private static final double MIN_DIFFERENCE = 0.1;
 
@@ -85,11 +83,11 @@ final class RecoveryMeter {
   private Recovery recovery(InBins<Estimate> fraction, List<Double> draws) {
     int last = end == 0 ? bins.after() : end;
     List<Estimate> course =
-        IntStream.range(0, bins.count()).mapToObj(bin -> bin < last && differs(bin, bin + 1) ? fraction.in(bin, bin + 1) : UNDEFINED)
+        IntStream.range(0, bins.count()).mapToObj(bin -> bin < last && differs(bin, bin + 1) ? fraction.in(bin, bin + 1) : Estimate.UNKNOWN)
             .toList();
     return isDefined()
         ? new Recovery(course, fraction.in(begin(end), end), bins.edgeMs(begin(end)), bins.edgeMs(end), draws, absence)
-        : new Recovery(course, UNDEFINED, Double.NaN, Double.NaN, List.of(), absence);
+        : new Recovery(course, Estimate.UNKNOWN, Double.NaN, Double.NaN, List.of(), absence);
   }
 
   private int lastDifference() {

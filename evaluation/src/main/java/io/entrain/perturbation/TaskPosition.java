@@ -4,10 +4,8 @@ import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.TimeBins.Period;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,9 +22,7 @@ import java.util.stream.Stream;
  * @param nearerChanged the same with the perturbation
  */
 public record TaskPosition(
-    int other, double[] distanceHz, List<Estimate> changed, Map<Period, Estimate> periods, double nearerAlone, double nearerChanged) {
-  private static final Estimate UNDEFINED = new Estimate(Double.NaN, Double.NaN);
-
+    int other, double[] distanceHz, List<Estimate> changed, List<Estimate> periods, double nearerAlone, double nearerChanged) {
   /**
    * Finds the position of a task.
    *
@@ -42,22 +38,18 @@ public record TaskPosition(
     double nearerAlone = nearer(atEnd, bins, false);
     double nearerChanged = nearer(atEnd, bins, true);
     axes.values().removeIf(axis -> !axis.separates(0, bins.count()));
-    Map<Period, Estimate> periods = new EnumMap<>(Period.class);
     if (axes.isEmpty()) {
-      Stream.of(Period.values()).forEach(period -> periods.put(period, UNDEFINED));
-      double[] none = Vectors.of(bins.count(), _ -> Double.NaN);
-      return new TaskPosition(-1, none, Collections.nCopies(bins.count(), UNDEFINED), periods, nearerAlone, nearerChanged);
+      return new TaskPosition(
+          -1, Vectors.of(bins.count(), _ -> Double.NaN), Collections.nCopies(bins.count(), Estimate.UNKNOWN),
+          Collections.nCopies(Period.values().length, Estimate.UNKNOWN), nearerAlone, nearerChanged);
     }
-    int nearest = Collections.min(axes.keySet(), Comparator.comparingDouble(other -> axis(axes, other).squaredDistance(0, bins.count())));
-    TaskAxis axis = axis(axes, nearest);
-    Stream.of(Period.values()).forEach(period -> periods.put(period, axis.position(bins.begin(period), bins.end(period))));
+    Map.Entry<Integer, TaskAxis> nearest =
+        Collections.min(axes.entrySet(), Comparator.comparingDouble(other -> other.getValue().squaredDistance(0, bins.count())));
+    TaskAxis axis = nearest.getValue();
+    List<Estimate> periods = Stream.of(Period.values()).map(period -> axis.position(bins.begin(period), bins.end(period))).toList();
     double[] distanceHz = Vectors.of(bins.count(), bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1));
     List<Estimate> changed = IntStream.range(0, bins.count()).mapToObj(bin -> axis.position(bin, bin + 1)).toList();
-    return new TaskPosition(nearest, distanceHz, changed, periods, nearerAlone, nearerChanged);
-  }
-
-  private static TaskAxis axis(Map<Integer, TaskAxis> axes, int other) {
-    return Objects.requireNonNull(axes.get(other));
+    return new TaskPosition(nearest.getKey(), distanceHz, changed, periods, nearerAlone, nearerChanged);
   }
 
   /** The share of trials that are nearer to any of the other tasks at the end. */
@@ -71,6 +63,6 @@ public record TaskPosition(
 
   /** The position in a part of the trial. */
   public Estimate in(Period period) {
-    return Objects.requireNonNull(periods.get(period));
+    return periods.get(period.ordinal());
   }
 }
