@@ -3,7 +3,6 @@ package io.entrain.table;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
-import io.entrain.perturbation.TimeBins;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
@@ -28,11 +27,10 @@ public final class VerdictTable {
         "perturbation", "from_ms", "to_ms", "checkpoint_loop", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
         "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned", "range_low_hz", "range_high_hz");
     double originMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
-    TimeBins bins = results.bins();
     for (EffectVerdict each : verdicts) {
       table.add(
-          results.choice().change().text(), originMs + bins.edgeMs(bins.begin(TimeBins.Period.DURING)),
-          originMs + bins.edgeMs(bins.end(TimeBins.Period.DURING)), results.checkpointLoop(), each.group(), cells(each), each.explanation(),
+          results.choice().change().text(), originMs + results.fromMs(),
+          originMs + results.toMs(), results.checkpointLoop(), each.group(), cells(each), each.explanation(),
           results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(), each.rangeHighHz());
     }
     return table.write(PerturbationResultsFile.file(directory, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX));

@@ -4,7 +4,6 @@ import io.entrain.experiment.SynapseCut;
 import io.entrain.linalg.BitSets;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
-import io.entrain.perturbation.TimeBins;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
@@ -19,14 +18,12 @@ import java.util.stream.IntStream;
  */
 record Question(Change change, BitSet sources, boolean isLikeLight, double fromMs, double toMs, int units) {
   static Question of(PerturbationResults results) {
-    int[] all = IntStream.range(0, results.tasks().getFirst().ratesHz()[0].length).toArray();
+    int[] all = IntStream.range(0, results.networkNeurons()).toArray();
     SynapseCut cut = results.cut().orElse(null);
     BitSet sources = BitSets.of(
         cut == null ? Arrays.stream(results.perturbed().neurons()) : Arrays.stream(all).filter(neuron -> cut.fraction(neuron, all) > 0));
     int[] others = IntStream.range(0, results.recordedNeurons()).filter(unit -> !sources.get(unit)).toArray();
     boolean isLikeLight = !sources.isEmpty() && (cut == null || sources.stream().allMatch(source -> cut.fraction(source, others) == 1));
-    TimeBins bins = results.bins();
-    return new Question(
-        results.choice().change(), sources, isLikeLight, bins.edgeMs(bins.during()), bins.edgeMs(bins.after()), results.recordedNeurons());
+    return new Question(results.choice().change(), sources, isLikeLight, results.fromMs(), results.toMs(), results.recordedNeurons());
   }
 }

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
@@ -104,6 +105,21 @@ public final class PerturbJob {
     /** All warnings about this perturbation. */
     public List<Warning> warnings() {
       return Stream.concat(doubt.stream(), limits.stream()).toList();
+    }
+
+    /** Converts a time after the end of the stimulus to seconds after the event that the recorded trials are aligned to. */
+    public double seconds(double afterStimulusMs) {
+      return Math.rint(recorded.map(RecordedTrials::startMs).orElse(0.0) + afterStimulusMs) / 1000;
+    }
+
+    /** A period in such seconds, such as {@code 0.1 to 0.4}. */
+    public String period(double fromMs, double toMs) {
+      return ValueText.plain(seconds(fromMs)) + " to " + ValueText.plain(seconds(toMs));
+    }
+
+    /** The period of the perturbation. */
+    public String period() {
+      return period(results.fromMs(), results.toMs());
     }
 
     /** The perturbation as a text for people, with the ids of the units that it lists. */

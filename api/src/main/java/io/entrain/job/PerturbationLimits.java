@@ -9,10 +9,10 @@ import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
-import io.entrain.perturbation.TimeBins;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.RecordedTrials;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,16 +28,17 @@ record PerturbationLimits(Path directory, ExperimentConfig config) {
 
   List<Warning> warnings(PerturbationResults results) {
     String title = results.choice().change().text() + ": ";
-    List<Warning> ofAll = results.recovery().absence().filter(Recovery.Absence.NO_DIFFERENCE::equals)
-        .map(_ -> new Warning(Warning.Kind.NO_RECOVERY, title + NO_DIFFERENCE)).stream().toList();
-    if (!FitMethod.of(config).generatesActivity()) {
-      return ofAll;
+    List<Warning> warnings = new ArrayList<>();
+    if (results.recovery().absence().equals(Optional.of(Recovery.Absence.NO_DIFFERENCE))) {
+      warnings.add(new Warning(Warning.Kind.NO_RECOVERY, title + NO_DIFFERENCE));
     }
-    Stream<Warning> ofInputs = results.whyUntrained().or(() -> failedShift(results.choice().change())).stream()
-        .map(text -> new Warning(Warning.Kind.UNTRAINED_INPUT, title + text));
-    Stream<Warning> ofRecovery = Stream.concat(shortSilence(results).stream(), jump(results).stream())
-        .map(text -> new Warning(Warning.Kind.DOUBTED_RECOVERY, title + text));
-    return Stream.concat(ofAll.stream(), Stream.concat(ofInputs, ofRecovery)).toList();
+    if (FitMethod.of(config).generatesActivity()) {
+      results.whyUntrained().or(() -> failedShift(results.choice().change()))
+          .ifPresent(text -> warnings.add(new Warning(Warning.Kind.UNTRAINED_INPUT, title + text)));
+      Stream.concat(shortSilence(results).stream(), jump(results).stream())
+          .forEach(text -> warnings.add(new Warning(Warning.Kind.DOUBTED_RECOVERY, title + text)));
+    }
+    return warnings;
   }
 
   /** What the fit has found, if the response did not follow this event. */
@@ -51,8 +52,7 @@ record PerturbationLimits(Path directory, ExperimentConfig config) {
   }
 
   private Optional<String> shortSilence(PerturbationResults results) {
-    TimeBins bins = results.bins();
-    double silentMs = Math.rint(bins.edgeMs(bins.after()) - bins.edgeMs(bins.during()));
+    double silentMs = Math.rint(results.toMs() - results.fromMs());
     boolean silenced = results.choice().change() instanceof Change.Silence && results.recovery().isDefined();
     if (silenced && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
         && silentMs < BRIDGED_TIME_CONSTANTS * tauMs) {

@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.linalg.RealArray;
+import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.recording.RecordedTrials;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -129,7 +131,7 @@ final class ChangedInputs {
     throw wrong(
         (named.isEmpty() ? "there is no task " + name : name + " names several tasks") + "; there are "
             + IntStream.range(0, tasks).mapToObj(task -> (task + 1) + (task < conditions.size() ? " (" + conditions.get(task) + ")" : ""))
-                .reduce((one, other) -> one + ", " + other).orElse(""));
+                .collect(Collectors.joining(", ")));
   }
 
   /** When the change begins in the first task that it changes, ms after the end of the stimulus. */
@@ -189,8 +191,7 @@ final class ChangedInputs {
     double eventMs = eventMs(shift.event(), task);
     int first = Math.clamp(rows(eventMs, rowMs), 1, learned.length);
     int later = rows(shift.laterMs(), rowMs);
-    int quiet = Math.max(rows(previousMs(eventMs, task), rowMs), first - rows(KNOWN_MS, rowMs));
-    RealArray waiting = mean(learned, Math.min(quiet, first - 1), first);
+    RealArray waiting = before(learned, first, previousMs(eventMs, task), rowMs);
     RealArray last = mean(learned, learned.length - rows(KNOWN_MS, rowMs), learned.length);
     return new NeuronTable(rates.neurons(), IntStream.range(0, learned.length).mapToObj(row -> {
       if (row < first + later) {
@@ -204,13 +205,18 @@ final class ChangedInputs {
     double eventMs = eventMs(strength.event(), task);
     int first = rows(eventMs, rowMs);
     int end = Math.min(rates.rows().length, rows(nextMs(eventMs, task), rowMs));
-    int quiet = Math.max(rows(previousMs(eventMs, task), rowMs), first - rows(KNOWN_MS, rowMs));
     RealArray[] rows = rates.rows().clone();
-    RealArray before = mean(rows, Math.min(quiet, first - 1), first);
+    RealArray before = before(rows, first, previousMs(eventMs, task), rowMs);
     for (int row = first; row < end; row++) {
       rows[row] = sum(List.of(rows[row], before), new double[] {strength.strength(), 1 - strength.strength()});
     }
     return new NeuronTable(rates.neurons(), rows);
+  }
+
+  /** The mean rates before the first row of an event, but after the previous event. */
+  private static RealArray before(RealArray[] rates, int first, double previousMs, double rowMs) {
+    int quiet = Math.max(rows(previousMs, rowMs), first - rows(KNOWN_MS, rowMs));
+    return mean(rates, Math.min(quiet, first - 1), first);
   }
 
   private static int rows(double ms, double rowMs) {
@@ -227,9 +233,7 @@ final class ChangedInputs {
 
   private static RealArray mean(RealArray[] rows, int from, int end) {
     int first = Math.max(0, from);
-    double[] weights = new double[end - first];
-    Arrays.fill(weights, 1.0 / weights.length);
-    return sum(Arrays.asList(rows).subList(first, end), weights);
+    return sum(Arrays.asList(rows).subList(first, end), Vectors.of(end - first, _ -> 1.0 / (end - first)));
   }
 
   /** Weighted sum. Rates do not become negative, also if an event is stronger than the learned one. */

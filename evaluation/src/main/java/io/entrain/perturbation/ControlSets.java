@@ -5,6 +5,7 @@ import io.entrain.config.PopulationConfig;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -43,15 +44,18 @@ final class ControlSets {
       throw new ConfigException("--controls: there are none for feed-forward neurons");
     }
     for (boolean excitatory : new boolean[] {true, false}) {
-      long inside = chosen.stream().filter(neuron -> population.isExcitatory(neuron) == excitatory).count();
-      long all = IntStream.range(0, population.neurons()).filter(neuron -> population.isExcitatory(neuron) == excitatory).count();
-      if (inside > 0 && 2 * inside >= all) {
-        int member = chosen.stream().filter(neuron -> population.isExcitatory(neuron) == excitatory).findFirst().orElseThrow();
+      int[] all = members(population, excitatory).toArray();
+      int[] inside = Arrays.stream(all).filter(chosen::get).toArray();
+      if (inside.length > 0 && 2 * inside.length >= all.length) {
         throw new ConfigException(
             "--controls: %d of %d %s neurons are chosen; must be less than half, because random sets are drawn from the others"
-                .formatted(inside, all, populationOf.apply(member)));
+                .formatted(inside.length, all.length, populationOf.apply(inside[0])));
       }
     }
+  }
+
+  private static IntStream members(PopulationConfig population, boolean excitatory) {
+    return IntStream.range(0, population.neurons()).filter(neuron -> population.isExcitatory(neuron) == excitatory);
   }
 
   /** Another neuron of the same population. */
@@ -63,9 +67,9 @@ final class ControlSets {
     BitSet set = new BitSet();
     for (boolean excitatory : new boolean[] {true, false}) {
       List<Candidate> others = new ArrayList<>(
-          IntStream.range(0, population.neurons()).filter(neuron -> !chosen.get(neuron) && population.isExcitatory(neuron) == excitatory)
+          members(population, excitatory).filter(neuron -> !chosen.get(neuron))
               .mapToObj(neuron -> new Candidate(neuron, ratesHz[neuron])).sorted(Comparator.comparingDouble(Candidate::rateHz)).toList());
-      chosen.stream().filter(neuron -> population.isExcitatory(neuron) == excitatory)
+      members(population, excitatory).filter(chosen::get)
           .forEach(neuron -> set.set(others.remove(near(ratesHz[neuron], others, draws)).neuron()));
     }
     return set;

@@ -51,6 +51,21 @@ public record PerturbationResults(
     return weights.loop();
   }
 
+  /** When the perturbation begins, ms after the end of the stimulus; not before the first bin. */
+  public double fromMs() {
+    return bins.edgeMs(bins.during());
+  }
+
+  /** When it ends. */
+  public double toMs() {
+    return bins.edgeMs(bins.after());
+  }
+
+  /** The number of neurons, with the hidden ones. */
+  public int networkNeurons() {
+    return tasks.getFirst().ratesHz()[0].length;
+  }
+
   /** The groups that get a verdict: the driven units, the other units of each area or of the only one, and the driven hidden neurons. */
   public List<GroupEffect> judgedGroups() {
     boolean drives = choice.change() instanceof PerturbationChoice.Change.Drive;
@@ -84,10 +99,8 @@ public record PerturbationResults(
   }
 
   private double[] during(BiFunction<TaskEffects, Integer, double[]> ofBin) {
-    int from = bins.begin(TimeBins.Period.DURING);
-    int to = bins.end(TimeBins.Period.DURING);
-    List<double[]> rows = tasks.stream().flatMap(task -> IntStream.range(from, to).mapToObj(bin -> ofBin.apply(task, bin))).toList();
-    return Vectors.of(tasks.getFirst().ratesHz()[0].length, neuron -> Vectors.mean(rows, row -> row[neuron]));
+    List<double[]> rows = tasks.stream().flatMap(task -> IntStream.range(bins.during(), bins.after()).mapToObj(bin -> ofBin.apply(task, bin))).toList();
+    return Vectors.of(networkNeurons(), neuron -> Vectors.mean(rows, row -> row[neuron]));
   }
 
   /**

@@ -208,7 +208,7 @@ public final class PerturbationResultsFile {
     List<GroupCounts> others = results.groups().getFirst().tasks();
     Recovery recovery = results.recovery();
     Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
-    int neurons = results.ratesHz().length;
+    int neurons = results.networkNeurons();
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
     if (!recovery.draws().isEmpty()) {
       writer.doubles("recovery_draws", recovery.draws().stream().mapToDouble(Double::doubleValue).toArray());

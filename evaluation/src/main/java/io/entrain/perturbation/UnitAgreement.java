@@ -49,11 +49,7 @@ public record UnitAgreement(String perturbation, int units, double correlation, 
   }
 
   static double[] logFactors(double[] ratesHz, double[] changesHz) {
-    double[] effects = new double[ratesHz.length];
-    for (int unit = 0; unit < effects.length; unit++) {
-      effects[unit] = StrictMath.log1p(changesHz[unit] / (ratesHz[unit] + OFFSET_HZ));
-    }
-    return effects;
+    return Vectors.of(ratesHz.length, unit -> StrictMath.log1p(changesHz[unit] / (ratesHz[unit] + OFFSET_HZ)));
   }
 
   /** The deviations from the mean, scaled to a length of 1. */

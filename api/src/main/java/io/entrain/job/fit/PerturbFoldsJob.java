@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
@@ -67,7 +66,8 @@ public final class PerturbFoldsJob {
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
     }
-    NetworkReleases.mixture(fits.stream().map(Fit::directory).toList()).ifPresent(reason -> {
+    List<Path> folders = fits.stream().map(Fit::directory).toList();
+    NetworkReleases.mixture(folders).ifPresent(reason -> {
       throw new ConfigException(directory + ": " + reason);
     });
     // A fit that refuses the request must do so before another one has stored its result.
@@ -76,7 +76,6 @@ public final class PerturbFoldsJob {
     RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
         .orElse(null);
-    List<Path> folders = fits.stream().map(Fit::directory).toList();
     List<PerturbationChoice> choices = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
     OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.file()).toList());
     choices.forEach(
@@ -93,28 +92,28 @@ public final class PerturbFoldsJob {
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
     List<FoldEffects> effects = new ArrayList<>();
+    List<Recoveries> recoveries = new ArrayList<>();
+    List<UnitAgreement> agreements = new ArrayList<>();
     List<Path> files = new ArrayList<>();
-    for (int index = 0; index < results.getFirst().effects().size(); index++) {
+    for (int index = 0; index < choices.size(); index++) {
+      List<PerturbationResults> ofFits = new ArrayList<>();
       List<FoldEffects.InFit> inFits = new ArrayList<>();
       for (int i = 0; i < fits.size(); i++) {
         Fit fit = fits.get(i);
         PerturbJob.Effect effect = results.get(i).effects().get(index);
         WeightsId weights = effect.results().weights();
+        ofFits.add(effect.results());
         for (EffectVerdict each : effect.verdicts()) {
           inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
         }
       }
-      PerturbationChoice choice = results.getFirst().effects().get(index).results().choice();
-      List<FoldEffects> groups = FoldEffects.byGroup(choice.change().text(), inFits);
+      List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
       effects.addAll(groups);
-      files.add(FoldTables.writeEffects(groups, choice, directory));
+      recoveries(ofFits).ifPresent(recoveries::add);
+      UnitAgreement.of(ofFits).ifPresent(agreements::add);
+      files.add(FoldTables.writeEffects(groups, choices.get(index), directory));
     }
-    List<List<PerturbationResults>> byPerturbation = IntStream.range(0, results.getFirst().effects().size())
-        .mapToObj(index -> results.stream().map(fit -> fit.effects().get(index).results()).toList()).toList();
-    return new Result(
-        effects, byPerturbation.stream().flatMap(inFits -> recoveries(inFits).stream()).toList(),
-        byPerturbation.stream().flatMap(inFits -> UnitAgreement.of(inFits).stream()).toList(), files, reporter.warnings(),
-        UnitNames.in(fits.getFirst().directory()));
+    return new Result(effects, recoveries, agreements, files, reporter.warnings(), UnitNames.in(folders.getFirst()));
   }
 
   private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {

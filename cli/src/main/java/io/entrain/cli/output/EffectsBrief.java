@@ -130,13 +130,13 @@ final class EffectsBrief {
     for (PerturbJob.Effect effect : effects) {
       for (EffectVerdict each : effect.verdicts()) {
         brief.row(
-            4, tone(each), effect.title(), SafeText.printableWords(each.group()), VerdictOutput.period(effect),
+            4, tone(each), effect.title(), SafeText.printableWords(each.group()), effect.period(),
             VerdictOutput.hz(each.changeHz()),
             (each.hasRange() || each.trialsNeeded() != null ? VerdictOutput.range(each) : word(each)) + " " + footnote(each));
       }
     }
     addReasons();
-    effects.forEach(effect -> addRecovery(effect, "after " + effect.title() + ", " + VerdictOutput.period(effect) + " s"));
+    effects.forEach(effect -> addRecovery(effect, "after " + effect.title() + ", " + effect.period() + " s"));
   }
 
   private void addRecovery(PerturbJob.Effect effect, String subject) {

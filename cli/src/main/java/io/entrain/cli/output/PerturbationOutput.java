@@ -3,15 +3,12 @@ package io.entrain.cli.output;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.PopulationConfig;
 import io.entrain.config.WeightSign;
-import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
-import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestResults;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
@@ -22,7 +19,6 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
-import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
@@ -76,7 +72,7 @@ public final class PerturbationOutput extends JobConsole {
     PerturbJob.Effect effect = (PerturbJob.Effect) event;
     show(effect);
     printFiles(effect.files().subList(1, effect.files().size()));
-    neurons(effect.results(), effect.config(), effect.neurons(), effect.recorded().isPresent()).ifPresent(screen::text);
+    neurons(effect).ifPresent(screen::text);
   }
 
   /** Says how to read the tables. The warnings follow. */
@@ -86,21 +82,22 @@ public final class PerturbationOutput extends JobConsole {
 
   /**
    * Names the neurons that were silenced or driven, and the areas of the others; empty if there are none, or if they are feed-forward
-   * neurons. Their kind is left out if it is only a name, as in a network that has learned {@code recorded} trials with free signs.
+   * neurons. Their kind is left out if it is only a name, as in a network that has learned recorded trials with free signs.
    */
-  private static Optional<String> neurons(
-      PerturbationResults results, ExperimentConfig config, AttributeTable attributes, boolean recorded) {
-    PopulationConfig population = config.population();
-    int allNeurons = RecordedUnits.of(config).allNeurons();
+  private static Optional<String> neurons(PerturbJob.Effect effect) {
+    PerturbationResults results = effect.results();
+    ExperimentConfig config = effect.config();
+    AttributeTable attributes = effect.neurons();
+    int allNeurons = results.networkNeurons();
     int[] neurons = results.perturbed().neurons();
-    if (results.synapses() > 0 || neurons.length == 0 || neurons[neurons.length - 1] >= allNeurons) {
+    if (neurons.length == 0 || neurons[neurons.length - 1] >= allNeurons) {
       return Optional.empty();
     }
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if ((!recorded && !FitMethod.of(config).hasHiddenPopulation()) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
-      long excitatory = Arrays.stream(neurons).filter(population::isExcitatory).count();
+    if ((effect.recorded().isEmpty() && !FitMethod.of(config).hasHiddenPopulation()) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+      long excitatory = Arrays.stream(neurons).filter(config.population()::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
     }
     List<Integer> units = perturbed.stream().filter(neuron -> neuron < results.recordedNeurons()).toList();
@@ -112,28 +109,13 @@ public final class PerturbationOutput extends JobConsole {
     return Optional.of(text + (areas.isEmpty() ? "" : "; the others are in " + SafeText.list(areas, MAX_NAMES, area -> area)));
   }
 
-  /** The time of a perturbation, counted from the event that the recorded trials are aligned to. */
-  private static String time(PerturbationResults results, Optional<RecordedTrials> recorded) {
-    TimeBins bins = results.bins();
-    boolean whole = results.choice().fromMs() == null && results.choice().toMs() == null;
-    return whole
-        ? ""
-        : recorded.map(
-            trials -> " (" + seconds(bins.edgeMs(bins.begin(Period.DURING)) + trials.startMs()) + " to "
-                + seconds(bins.edgeMs(bins.end(Period.DURING)) + trials.startMs()) + " s from " + trials.event() + ")")
-            .orElse("");
-  }
-
-  private static String seconds(double ms) {
-    return ValueText.plain(Math.rint(ms) / 1000);
-  }
-
   private void show(PerturbJob.Effect effect) {
     PerturbationResults results = effect.results();
     Optional<RecordedTrials> recorded = effect.recorded();
     Path file = effect.files().getFirst();
     String network = results.checkpointLoop() == 0 ? "untrained network" : "network of loop " + results.checkpointLoop();
-    String time = time(results, recorded);
+    boolean whole = results.choice().fromMs() == null && results.choice().toMs() == null;
+    String time = recorded.filter(_ -> !whole).map(trials -> " (" + effect.period() + " s from " + trials.event() + ")").orElse("");
     String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
     if (screen.interactive() && !time.isEmpty()) {
       screen.text(effect.title() + time + what);
@@ -179,7 +161,7 @@ public final class PerturbationOutput extends JobConsole {
       return "other inputs";
     }
     NeuronSet neurons = results.perturbed();
-    int all = results.ratesHz().length;
+    int all = results.networkNeurons();
     long hidden = Arrays.stream(neurons.neurons()).filter(neuron -> neuron >= results.recordedNeurons() && neuron < all).count();
     boolean mixed = hidden > 0 && hidden < neurons.neurons().length;
     double rateHz = neurons.rateHz();

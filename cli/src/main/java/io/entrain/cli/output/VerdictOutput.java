@@ -1,6 +1,5 @@
 package io.entrain.cli.output;
 
-import io.entrain.config.expression.ValueText;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
@@ -109,10 +108,10 @@ public final class VerdictOutput extends JobConsole {
     }
     screen.result(
         new Fields(
-            results.choice().change().text(), edgeS(effect, results.bins().during()), edgeS(effect, results.bins().after()),
+            results.choice().change().text(), effect.seconds(results.fromMs()), effect.seconds(results.toMs()),
             results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
             effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
-            new double[] {seconds(effect, results.recovery().fromMs()), seconds(effect, results.recovery().toMs())},
+            new double[] {effect.seconds( results.recovery().fromMs()), effect.seconds( results.recovery().toMs())},
             results.recovery().draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
   }
 
@@ -124,23 +123,8 @@ public final class VerdictOutput extends JobConsole {
   /** What was perturbed, and when. */
   static String subject(PerturbJob.Effect effect) {
     return "%s, %s s after %s: %s".formatted(
-        effect.title(), period(effect), effect.recorded().map(RecordedTrials::event).orElse("the stimulus"),
+        effect.title(), effect.period(), effect.recorded().map(RecordedTrials::event).orElse("the stimulus"),
         PerturbationOutput.changed(effect.results()));
-  }
-
-  /** The seconds in which it was perturbed, such as {@code 0.1 to 0.4}. */
-  static String period(PerturbJob.Effect effect) {
-    TimeBins bins = effect.results().bins();
-    return ValueText.plain(edgeS(effect, bins.during())) + " to " + ValueText.plain(edgeS(effect, bins.after()));
-  }
-
-  /** The beginning of a bin, in seconds after the event that the recorded trials are aligned to. */
-  private static double edgeS(PerturbJob.Effect effect, int bin) {
-    return seconds(effect, effect.results().bins().edgeMs(bin));
-  }
-
-  private static double seconds(PerturbJob.Effect effect, double afterStimulusMs) {
-    return Math.rint(effect.recorded().map(RecordedTrials::startMs).orElse(0.0) + afterStimulusMs) / 1000;
   }
 
   static void printTable(List<EffectVerdict> verdicts, Screen screen) {
@@ -209,9 +193,8 @@ public final class VerdictOutput extends JobConsole {
   static Optional<String> recovery(PerturbJob.Effect effect) {
     Recovery recovery = effect.results().recovery();
     return Optional.of(recovery).filter(Recovery::isDefined).map(
-        _ -> "%s of the usual difference between the conditions, %s to %s s%s.".formatted(
-            FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error()), ValueText.plain(seconds(effect, recovery.fromMs())),
-            ValueText.plain(seconds(effect, recovery.toMs())), draws(recovery.draws())));
+        _ -> "%s of the usual difference between the conditions, %s s%s.".formatted(
+            FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error()), effect.period(recovery.fromMs(), recovery.toMs()), draws(recovery.draws())));
   }
 
   /** A clause with the spread of the recoveries of random sets of neurons; empty if there are none. */
