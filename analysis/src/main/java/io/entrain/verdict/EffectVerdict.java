@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The change of the mean rate of a group of neurons while a perturbation lasts, on average over the tasks: in the network, and as far as
- * the recording determines it, in the recorded brain.
+ * the recording determines it, in the recorded brain. {@link Reason#ENDS_IN_STIMULUS} marks a change that follows the perturbation.
  *
  * @param group an area without its perturbed neurons, {@code driven}, {@code driven hidden}, or {@code others} or {@code all}
  *     if there is one area

@@ -25,7 +25,9 @@ public enum Reason {
   /** The recording has perturbation trials, but its file is missing or has changed. */
   MISSING_RECORDING(Verdict.UNCHECKED, Basis.NONE, "the converted recording was not found; name it with `recording`"),
   /** The network has learned no recording, so its effects are no predictions. */
-  NO_RECORDING(Verdict.UNCHECKED, Basis.NONE, "no recording was learned");
+  NO_RECORDING(Verdict.UNCHECKED, Basis.NONE, "no recording was learned"),
+  /** The perturbation ends before rates are measured, so the change is the one that follows it. No recorded trials have such a time. */
+  ENDS_IN_STIMULUS(Verdict.UNCHECKED, Basis.NONE, "it ends within the stimulus, so this is the mean change after the stimulus");
 
   /** What is known of an effect, from the least to the most. */
   enum Basis {

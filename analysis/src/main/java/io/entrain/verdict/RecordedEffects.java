@@ -74,7 +74,7 @@ public final class RecordedEffects {
     }
     List<Part> parts = new ArrayList<>();
     group.sessions().forEach((name, effect) -> {
-      if (withoutTrials == Reason.NO_RECORDING || reaches(name)) {
+      if (withoutTrials == Reason.NO_RECORDING || withoutTrials == Reason.ENDS_IN_STIMULUS || reaches(name)) {
         parts.add(part(effect, Optional.ofNullable(recording.get(name))));
         sessions.add(new SessionEffect(name, parts.getLast().verdict));
       } else {

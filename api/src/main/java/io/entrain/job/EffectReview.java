@@ -10,6 +10,7 @@ import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.TimeBins;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.CellTypes;
 import io.entrain.recording.Stimulation;
@@ -59,6 +60,9 @@ final class EffectReview {
   }
 
   RecordedEffects judge(PerturbationResults results) {
+    if (results.bins().measured() == TimeBins.Period.AFTER) {
+      return new RecordedEffects(results, Map.of(), Reason.ENDS_IN_STIMULUS);
+    }
     if (results.checkpointLoop() == 0 || !Identifiability.learnedRecording(stored.path())) {
       return new RecordedEffects(results, Map.of(), Reason.NO_RECORDING);
     }

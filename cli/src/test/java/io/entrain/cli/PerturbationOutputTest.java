@@ -1,13 +1,18 @@
 package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cli.output.ExitCode;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.linalg.Vectors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +53,21 @@ class PerturbationOutputTest {
     assertThat(folder.resolve(name + "-tasks.csv")).isNotEmptyFile();
     assertThat(Files.readAllLines(folder.resolve(name + "-areas.csv"))).hasSize(1 + 2 * 2 * 3);
     assertThat(Files.readAllLines(folder.resolve(name + "-neurons.csv"))).hasSize(1 + 2 * 64 * 3);
+  }
+
+  @Test
+  void shouldGiveTheChangeThatFollowsAPerturbationWithinTheStimulus() throws IOException {
+    List<Object> command = List.of("perturb", data, "--drive", "50%: 1", "--from=-15ms", "--to=-1ms", "-n", 4, "--no-plot", "--output");
+    CommandRun text = CommandRun.of(Stream.concat(command.stream(), Stream.of("text")).toArray());
+    assertThat(text.out()).contains("-0.015 to -0.001 s after the stimulus", "the mean change after the stimulus").doesNotContain("NaN");
+
+    JsonNode result = new ObjectMapper().readTree(CommandRun.of(Stream.concat(command.stream(), Stream.of("json")).toArray()).out());
+    JsonNode others = result.path("effects").path(1);
+    assertThat(others.path("reason").asText()).isEqualTo("ends_in_stimulus");
+    try (Hdf5File file = Hdf5File.open(Path.of(result.path("files").path(0).asText()))) {
+      double expectedHz = Vectors.mean(file.doubles("mean_change_hz"));
+      assertThat(others.path("change_hz").asDouble()).isNotZero().isCloseTo(expectedHz, within(1e-9));
+    }
   }
 
   @Test

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * What a perturbation does to the mean rate of a group of neurons.
  *
  * @param name an area, or what the neurons have in common
- * @param rateHz without the perturbation, while it would last, and on average over the tasks
+ * @param rateHz without the perturbation, in the {@link TimeBins#measured} period, and on average over the tasks
  * @param changeHz the change of this rate, with the standard error over pairs of trials
  * @param tasks the spikes of the group in each task
  * @param sessions the effect on its neurons in each session; empty unless the network has several
@@ -47,8 +47,9 @@ public record GroupEffect(
   }
 
   private static GroupEffect ofCounts(String name, Kind kind, int[] neurons, List<GroupCounts> tasks, Map<String, GroupEffect> sessions) {
-    int from = tasks.getFirst().bins().during();
-    int to = tasks.getFirst().bins().after();
+    TimeBins bins = tasks.getFirst().bins();
+    int from = bins.begin(bins.measured());
+    int to = bins.end(bins.measured());
     return new GroupEffect(
         name, kind, neurons, Vectors.mean(tasks, task -> task.aloneHz(from, to).mean()),
         Estimate.average(tasks.stream().map(task -> task.changeHz(from, to)).toList()), tasks, sessions);

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
  * @param trials number of pairs of trials of each task
  * @param weights the weights that were tested
  * @param bins the bins of all results over time
+ * @param fromMs when it begins, ms after the end of the stimulus; not before the first bin, unless it also ends before this bin
+ * @param toMs when it ends
  * @param groups the effects on groups of neurons; the first one has all on which the effect is measured
  * @param sessions the units of each session, if they have this column
  * @param recovery how much of the difference between the tasks is left
@@ -39,6 +41,8 @@ public record PerturbationResults(
     WeightsId weights,
     String parametersDigest,
     TimeBins bins,
+    double fromMs,
+    double toMs,
     List<TaskEffects> tasks,
     List<GroupEffect> groups,
     Map<String, int[]> sessions,
@@ -49,16 +53,6 @@ public record PerturbationResults(
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {
     return weights.loop();
-  }
-
-  /** When the perturbation begins, ms after the end of the stimulus; not before the first bin. */
-  public double fromMs() {
-    return bins.edgeMs(bins.during());
-  }
-
-  /** When it ends. */
-  public double toMs() {
-    return bins.edgeMs(bins.after());
   }
 
   /** The number of neurons, with the hidden ones. */
@@ -79,7 +73,7 @@ public record PerturbationResults(
 
   public PerturbationResults withGroups(List<GroupEffect> others) {
     return new PerturbationResults(
-        choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, tasks, others, sessions, recovery, timeJump,
+        choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, fromMs, toMs, tasks, others, sessions, recovery, timeJump,
         whyUntrained, recordedNeurons);
   }
 

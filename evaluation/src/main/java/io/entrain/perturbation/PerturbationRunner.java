@@ -223,7 +223,7 @@ public final class PerturbationRunner {
         : Optional.empty();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), perturbation.cut(), cutSynapses, controls,
-        options.trials(), network.weightsId(), config.digest(), bins, tasks, perturbation.groups(attributes, units, pairs, sessions),
+        options.trials(), network.weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()), tasks, perturbation.groups(attributes, units, pairs, sessions),
         sessions, recovery, jump, perturbation.whyUntrained(experiment), units.count());
   }
 

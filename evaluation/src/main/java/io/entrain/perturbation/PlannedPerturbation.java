@@ -143,6 +143,16 @@ record PlannedPerturbation(
         choice, new BitSet(), Optional.empty(), Optional.of(inputs), time.stimOffStep() + time.steps(inputs.beginMs()) + 1, time.steps());
   }
 
+  /** As {@link PerturbationResults#fromMs}. */
+  double fromMs(TimeConfig time) {
+    double beginMs = (first - 1 - time.stimOffStep()) * time.dtMs();
+    return toMs(time) > 0 ? Math.max(0, beginMs) : beginMs;
+  }
+
+  double toMs(TimeConfig time) {
+    return (last - time.stimOffStep()) * time.dtMs();
+  }
+
   /** The changed rates of the feed-forward neurons in each task; empty if they are not changed. */
   List<NeuronTable> feedForwardRates(Experiment experiment) {
     return inputs.map(changed -> {

@@ -68,6 +68,11 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
     };
   }
 
+  /** The period in which the effect on a group is measured. A perturbation that ends within the stimulus has no bins of its own. */
+  public Period measured() {
+    return during < after ? Period.DURING : Period.AFTER;
+  }
+
   /** The first of the bins in which a trial ends, the last {@value #END_MS} ms. */
   int beginOfEnd() {
     return beginOfEnd(count());

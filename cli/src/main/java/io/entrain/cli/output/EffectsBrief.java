@@ -81,7 +81,7 @@ final class EffectsBrief {
     String brain = largest.hasRange()
         ? "In the recorded brain, it is " + VerdictOutput.range(largest) + " Hz."
         : switch (largest.reason()) {
-          case NO_RECORDING -> "";
+          case NO_RECORDING, ENDS_IN_STIMULUS -> "";
           case SIGN_ONLY -> "Recorded trials show this sign.";
           default -> largest.verdict() == Verdict.DOUBTED ? "Do not rely on it." : "That in the brain is not determined.";
         };

@@ -10,7 +10,6 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TaskEffects;
-import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeJump;
 import io.entrain.plot.Format;
 import io.entrain.plot.PerturbationFigure;
@@ -207,7 +206,7 @@ public final class VerdictOutput extends JobConsole {
 
   static String controls(PerturbationResults results) {
     ToDoubleFunction<Function<TaskEffects, Effect>> meanHz = set -> results.tasks().stream().map(set)
-        .mapToDouble(effect -> effect.in(TimeBins.Period.DURING).changeHz().mean()).average().orElseThrow();
+        .mapToDouble(effect -> effect.in(results.bins().measured()).changeHz().mean()).average().orElseThrow();
     DoubleSummaryStatistics controls = IntStream.range(0, results.controls().size())
         .mapToDouble(control -> meanHz.applyAsDouble(task -> task.controls().get(control))).summaryStatistics();
     return "All other neurons change by %s Hz; with %d random sets of the same size and rate, by %s to %s Hz."
