@@ -3,6 +3,9 @@ package io.entrain.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.entrain.Entrain;
+import io.entrain.Perturbation;
+import io.entrain.PerturbationEffect;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.fit.FitSpec;
 import io.entrain.job.fit.FitJob;
@@ -146,5 +149,8 @@ class OptionsLearnIT {
     assertThat(
         AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 40, "area", null), context).networks().getFirst().analysis().components())
         .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.8);
+    PerturbationEffect silenced = Entrain.open(directory).perturb(Perturbation.silence("50%").during(200, 500).trials(4));
+    assertThat(silenced.recovery()).as("the inputs restore the condition").isNaN();
+    assertThat(silenced.warnings()).extracting(Warning::kind).contains(Warning.Kind.BUILT_IN_RECOVERY);
   }
 }
