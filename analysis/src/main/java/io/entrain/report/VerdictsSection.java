@@ -25,7 +25,8 @@ final class VerdictsSection {
     String[] names = new String[rows.rows()];
     Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
     ObjectNode json = ReportData.table(rows.with("perturbation", names));
-    PerturbationResultsFile.meanTimeCourses(verdicts).forEach((name, values) -> json.withObjectProperty("course").set(name, Series.numbers(values)));
+    PerturbationResultsFile.meanTimeCourses(verdicts)
+        .forEach((name, values) -> json.withObjectProperty("course").set(name, Series.numbers(values)));
     Path review = PerturbationResultsFile.beside(verdicts, ".json");
     if (Files.exists(review)) {
       json.putArray("notes").addAll(ReportData.read(review).findParents("kind"));

@@ -90,7 +90,8 @@ public final class ComparisonTables {
       table.add(
           share.trialCount(), share.neuronCount(), percent(share.explainable()),
           percent(share.explained()),
-          share.trials() + " trials, " + share.neurons() + " neurons", percent(share.explainedByMean()), percent(share.explainedByDenoised()),
+          share.trials() + " trials, " + share.neurons() + " neurons", percent(share.explainedByMean()),
+          percent(share.explainedByDenoised()),
           share.neurons(), percent(share.reportedDifference()),
           100 * share.ofTotal().network(), 100 * share.ofTotal().mean(), 100 * share.ofTotal().denoised());
     }

@@ -67,7 +67,8 @@ public final class PerturbationTables {
       table.add(
           task + 1, bins.edgeMs(bins.begin(period)), bins.edgeMs(bins.end(period)), set.neurons().length, set.rateHz(), effect.pairs(),
           effect.events(), effect.eventChangeHz().mean(), 100 * part.beyond(), part.changeHz(),
-          part.correlationAlone().mean(), part.correlationChanged().mean(), halfTimeMs, position.in(period), 100 * position.nearerAlone(), 100 * position.nearerChanged(), name);
+          part.correlationAlone().mean(), part.correlationChanged().mean(), halfTimeMs, position.in(period), 100 * position.nearerAlone(),
+          100 * position.nearerChanged(), name);
     }
   }
 
@@ -124,7 +125,8 @@ public final class PerturbationTables {
         List<Estimate> changed = counts.changedHz();
         List<Estimate> change = counts.changeHz();
         for (int bin = 0; bin < results.bins().count(); bin++) {
-          clock.add(table, bin, task + 1, clock.edgesMs(bin), counts.neurons(), alone.get(bin), changed.get(bin), change.get(bin), group.name());
+          clock.add(
+              table, bin, task + 1, clock.edgesMs(bin), counts.neurons(), alone.get(bin), changed.get(bin), change.get(bin), group.name());
         }
       }
     }

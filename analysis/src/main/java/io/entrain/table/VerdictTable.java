@@ -31,7 +31,8 @@ public final class VerdictTable {
       table.add(
           results.choice().change().text(), originMs + results.fromMs(),
           originMs + results.toMs(), results.checkpointLoop(), each.group(), cells(each), each.explanation(),
-          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(), each.rangeHighHz());
+          results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(),
+          each.rangeHighHz());
     }
     return table.write(PerturbationResultsFile.file(directory, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX));
   }
@@ -44,7 +45,8 @@ public final class VerdictTable {
     for (SessionEffect row : effects) {
       EffectVerdict each = row.effect();
       table.add(
-          row.session(), each.group(), cells(each), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(), each.rangeLowHz(),
+          row.session(), each.group(), cells(each), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(),
+          each.rangeLowHz(),
           each.rangeHighHz());
     }
     return table.write(PerturbationResultsFile.file(directory, results.choice(), "-sessions.csv"));
@@ -53,7 +55,8 @@ public final class VerdictTable {
   /** The cells from {@code neurons} to {@code reason}, which all tables of effects have. */
   static List<Object> cells(EffectVerdict effect) {
     return List.of(
-        effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(), effect.verdict().name().toLowerCase(Locale.ROOT),
+        effect.neurons(), effect.rateHz(), effect.changeHz(), effect.lowHz(), effect.highHz(),
+        effect.verdict().name().toLowerCase(Locale.ROOT),
         effect.reason().name().toLowerCase(Locale.ROOT));
   }
 }

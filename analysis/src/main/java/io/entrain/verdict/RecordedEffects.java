@@ -91,7 +91,8 @@ public final class RecordedEffects {
   }
 
   private Part part(GroupEffect effect, Optional<PerturbationTrials> trials) {
-    return new Part(trials, effect, trials.map(known -> known.judge(question.get(), effect)).orElse(EffectVerdict.of(effect, withoutTrials)));
+    return new Part(
+        trials, effect, trials.map(known -> known.judge(question.get(), effect)).orElse(EffectVerdict.of(effect, withoutTrials)));
   }
 
   /** The sessions that can show an effect are those with perturbed neurons, and among them those whose trials say most of it. */

@@ -206,7 +206,7 @@ public final class PerturbJob {
         List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
         List<Warning> caveats = caveats(results, network, neurons);
         Effect effect = new Effect(
-            results, verdicts,  sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
+            results, verdicts, sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
             caveats);
         saveReview(effect, folder);
         measured.add(effect);

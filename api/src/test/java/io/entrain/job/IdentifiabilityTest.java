@@ -93,7 +93,8 @@ final class IdentifiabilityTest {
   @Test
   void shouldKeepTheScoreAndTheFitOfEachCheckpoint() {
     judge(0.08);
-    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1, Double.NaN, Double.NaN), true)).write(directory);
+    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1, Double.NaN, Double.NaN), true))
+        .write(directory);
     Identifiability known = Identifiability.read(StoredNetwork.in(directory));
     assertThat(List.of(known.isDetermined(50), known.scores().getLast().poorFit())).containsExactly(true, false);
     assertThat(List.of(known.isDetermined(60), known.scores().getFirst().poorFit())).containsExactly(false, true);

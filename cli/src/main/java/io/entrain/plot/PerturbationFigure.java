@@ -120,8 +120,9 @@ public final class PerturbationFigure {
             Entry.band("perturbation", SHADE)));
     CaptionedPage page = new CaptionedPage(
         List.of(results.choice().change().text()),
-        new PanelGrid(panels, Math.ceilDiv(panels.size(), rows), rows, legend, timeLabel(),  "mean rate (Hz)"));
-    return figure( panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
+        new PanelGrid(panels, Math.ceilDiv(panels.size(), rows), rows, legend, timeLabel(), "mean rate (Hz)"));
+    return figure(
+        panels.size() == 1 ? COLUMN_WIDTH : PAGE_WIDTH,
         page.height() + STRIPS + rows * SUMMARY_ROW_HEIGHT, List.of(page));
   }
 
@@ -137,7 +138,7 @@ public final class PerturbationFigure {
     CaptionedPage page = new CaptionedPage(
         List.of(results.choice().change().text(), "Recovery in the network"),
         new PanelGrid(panels, 1, 1, legend, timeLabel(), "difference between conditions"));
-    return figure( COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
+    return figure(COLUMN_WIDTH, page.height() + STRIPS + SUMMARY_ROW_HEIGHT, List.of(page));
   }
 
   private Figure figure(double width, double height, List<Figure.Page> pages) {
@@ -187,11 +188,11 @@ public final class PerturbationFigure {
           panels.add(new Panel(row == 0 && tasks > 1 ? names.get(task) : null, task == first ? panel.yLabel() : null, panel.plot()));
         }
       }
-      PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(), timeLabel(),  null);
+      PanelGrid grid = new PanelGrid(panels, end - first, rows.size(), legend(), timeLabel(), null);
       pages.add(new CaptionedPage(caption(results.choice().change(), doubtful), grid));
     }
     double height = pages.getFirst().height() + STRIPS + rows.size() * ROW_HEIGHT;
-    return figure( tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
+    return figure(tasks == 1 ? COLUMN_WIDTH : PAGE_WIDTH, height, List.copyOf(pages));
   }
 
   /** The time is left out: the shade shows it, on the clock of the figure. */

@@ -75,7 +75,8 @@ public record ComparedRates(int heldOutFold, float[][][] modelHz, float[][][] re
     for (int neuron = 0; neuron < counts.length; neuron++) {
       double[] count = counts[neuron];
       int[] observed = Arrays.copyOf(observedTrials[neuron], bins.rows);
-      double[] raw = Vectors.of(bins.rows, row -> observed[row] == 0 ? Double.NaN : count[row] * MS_PER_SECOND / (observed[row] * bins.rowMs));
+      double[] raw =
+          Vectors.of(bins.rows, row -> observed[row] == 0 ? Double.NaN : count[row] * MS_PER_SECOND / (observed[row] * bins.rowMs));
       double[] smooth = bins.smoothing.smoothWithin(raw, bins.rowMs / MS_PER_SECOND);
       for (int row = 0; row < bins.rows; row++) {
         hz[row][neuron] = observed[row] == 0 ? Float.NaN : (float) smooth[row];

@@ -51,7 +51,8 @@ public record ComparisonResults(
    */
   public ComparisonResults withoutScores() {
     NeuronVariances all = comparison.variances();
-    double[] byNetwork = Vectors.of(all.byNetwork().length, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
+    double[] byNetwork = Vectors.of(
+        all.byNetwork().length, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
     Comparison unscored = new Comparison(
         comparison.model(), comparison.recorded(), comparison.correlation(), comparison.ceiling(), comparison.bitsPerSpike(),
         new NeuronVariances(all.explainable(), byNetwork, all.byMean(), all.byBaseline()), Double.NaN);

@@ -57,7 +57,9 @@ record PairedDifference(
     int firstTrial = recorded.spikes().firstTasks(task).trials().size();
     int firstSimulated = model.spikes().firstTasks(task).trials().size();
     return IntStream.range(0, neurons)
-        .mapToObj(neuron -> new PairedDifference(firstTrial, gains[neuron], signals[neuron], trainingNoise, firstSimulated, simulatedGains[neuron]))
+        .mapToObj(
+            neuron -> new PairedDifference(
+                firstTrial, gains[neuron], signals[neuron], trainingNoise, firstSimulated, simulatedGains[neuron]))
         .toList();
   }
 

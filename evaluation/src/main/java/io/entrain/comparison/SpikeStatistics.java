@@ -99,14 +99,16 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
   }
 
   private static double[] countCorrelations(double[][] counts, List<int[]> trialsOfTasks) {
-    double[][] normalised = Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, trialsOfTasks)).filter(ofNeuron -> ofNeuron.length > 0)
+    double[][] normalised =
+        Arrays.stream(counts).map(ofNeuron -> normalised(ofNeuron, trialsOfTasks)).filter(ofNeuron -> ofNeuron.length > 0)
             .toArray(double[][]::new);
     return Vectors.defined(ofPairs(normalised));
   }
 
   /** The correlation of each pair of some evenly spaced neurons. {@code normalised}: their fluctuations, with a square sum of 1. */
   static double[] ofPairs(double[][] normalised) {
-    double[][] rows = Arrays.stream(Vectors.evenlySpaced(normalised.length, MAX_IN_PAIRS)).mapToObj(i -> normalised[i]).toArray(double[][]::new);
+    double[][] rows =
+        Arrays.stream(Vectors.evenlySpaced(normalised.length, MAX_IN_PAIRS)).mapToObj(i -> normalised[i]).toArray(double[][]::new);
     return Parallel.map(rows.length, i -> {
       double[] products = Vectors.dots(rows, i, rows[i]);
       Arrays.setAll(products, j -> Double.isNaN(products[j]) ? correlation(rows[i], rows[j]) : products[j]);

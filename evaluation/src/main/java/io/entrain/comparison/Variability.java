@@ -69,7 +69,8 @@ public record Variability(int neurons, double windowMs, Measures network, Measur
     }
     double[][] axes = training.residuals().leadingAxes(Math.clamp(neurons / 3, 1, AXES));
     double[] recorded = SpikeStatistics.ofPairs(heldOut.residuals().standardised());
-    ToDoubleFunction<CountResiduals> match = own -> BinnedSpikes.correlation(SpikeStatistics.ofPairs(own.residuals().standardised()), recorded);
+    ToDoubleFunction<CountResiduals> match =
+        own -> BinnedSpikes.correlation(SpikeStatistics.ofPairs(own.residuals().standardised()), recorded);
     return new Variability(
         neurons, windowMs,
         new Measures(Quantiles.of(network.fano()).median(), match.applyAsDouble(network), network.sharedVariance(axes)),

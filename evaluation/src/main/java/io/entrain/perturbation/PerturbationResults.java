@@ -73,7 +73,8 @@ public record PerturbationResults(
 
   public PerturbationResults withGroups(List<GroupEffect> others) {
     return new PerturbationResults(
-        choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, fromMs, toMs, tasks, others, sessions, recovery, timeJump,
+        choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, fromMs, toMs, tasks, others, sessions,
+        recovery, timeJump,
         whyUntrained, recordedNeurons);
   }
 
@@ -93,7 +94,8 @@ public record PerturbationResults(
   }
 
   private double[] during(BiFunction<TaskEffects, Integer, double[]> ofBin) {
-    List<double[]> rows = tasks.stream().flatMap(task -> IntStream.range(bins.during(), bins.after()).mapToObj(bin -> ofBin.apply(task, bin))).toList();
+    List<double[]> rows =
+        tasks.stream().flatMap(task -> IntStream.range(bins.during(), bins.after()).mapToObj(bin -> ofBin.apply(task, bin))).toList();
     return Vectors.of(networkNeurons(), neuron -> Vectors.mean(rows, row -> row[neuron]));
   }
 

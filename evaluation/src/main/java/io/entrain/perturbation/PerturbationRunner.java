@@ -211,7 +211,7 @@ public final class PerturbationRunner {
       TrialPairs ofTask = pairs.get(task);
       return new TaskEffects(
           effects.get(task), shams.get(task), controlEffects.stream().map(control -> control.get(task)).toList(),
-          effects.get(task).halfTimeMs(bins), 
+          effects.get(task).halfTimeMs(bins),
           IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
     }).toList();
     RecoveryMeter meter =
@@ -223,7 +223,8 @@ public final class PerturbationRunner {
         : Optional.empty();
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), perturbation.cut(), cutSynapses, controls,
-        options.trials(), network.weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()), tasks, perturbation.groups(attributes, units, pairs, sessions),
+        options.trials(), network.weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()),
+        tasks, perturbation.groups(attributes, units, pairs, sessions),
         sessions, recovery, jump, perturbation.whyUntrained(experiment), units.count());
   }
 

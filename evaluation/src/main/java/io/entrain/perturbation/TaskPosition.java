@@ -47,7 +47,8 @@ public record TaskPosition(
         Collections.min(axes.entrySet(), Comparator.comparingDouble(other -> other.getValue().squaredDistance(0, bins.count())));
     TaskAxis axis = nearest.getValue();
     List<Estimate> periods = Stream.of(Period.values()).map(period -> axis.position(bins.begin(period), bins.end(period))).toList();
-    double[] distanceHz = Vectors.of(bins.count(), bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1));
+    double[] distanceHz =
+        Vectors.of(bins.count(), bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1));
     List<Estimate> changed = IntStream.range(0, bins.count()).mapToObj(bin -> axis.position(bin, bin + 1)).toList();
     return new TaskPosition(nearest.getKey(), distanceHz, changed, periods, nearerAlone, nearerChanged);
   }

@@ -25,7 +25,8 @@ class StimulationScoreTest {
 
   @Test
   void shouldCompareAClearEffectWithTheCommonFactor() {
-    assertThat(new StimulationScore("light", true, -4, -5, 0.3, 0.8, -5, 0.5, null, Double.NaN, false, false, Double.NaN).text()).contains("-20 % in size", "better than the 0.50")
+    assertThat(new StimulationScore("light", true, -4, -5, 0.3, 0.8, -5, 0.5, null, Double.NaN, false, false, Double.NaN).text())
+        .contains("-20 % in size", "better than the 0.50")
         .doesNotContain("noise");
   }
 }

@@ -134,7 +134,8 @@ class PerturbationRunnerTest {
     new SmallExperiment(directory, "sig = 0.3").init();
     Files.writeString(
         directory.resolve("neurons.csv"), "area\n" + "ALM\n".repeat(20) + "TH\n".repeat(80));
-    PerturbationResults one = test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 1, null, null, null));
+    PerturbationResults one =
+        test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 1, null, null, null));
     byte[] file = Files.readAllBytes(PerturbationResultsFile.file(directory, one.choice()));
     test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 3, null, null, null));
     assertThat(Files.readAllBytes(PerturbationResultsFile.file(directory, one.choice()))).isEqualTo(file);

@@ -23,7 +23,8 @@ final class NeuronSample {
     double[] ratesHz = trials.ratesHz(expected.fittedTrials());
     IntStream candidates = Parallel.map(targets.length, i -> {
       double[] row = withTraces.row(targets[i]);
-      double[] scores = Vectors.of(ratesHz.length, source -> score(row[source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
+      double[] scores =
+          Vectors.of(ratesHz.length, source -> score(row[source], ratesHz[targets[i]], ratesHz[source], covariance.samples()));
       scores[targets[i]] = 0;
       return Screening.candidates(scores, scores.length);
     }).stream().flatMapToInt(Arrays::stream);

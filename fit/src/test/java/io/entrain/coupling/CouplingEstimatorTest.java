@@ -90,7 +90,8 @@ final class CouplingEstimatorTest {
       network.couplings[to][0] = 0.8;
     }
     Couplings found = determined(estimate(network.trials(1000)));
-    assertThat(IntStream.rangeClosed(1, 3).mapToDouble(to -> found.incoming().get(to, 0)).average().orElseThrow()).isCloseTo(0.8, within(0.2));
+    assertThat(IntStream.rangeClosed(1, 3).mapToDouble(to -> found.incoming().get(to, 0)).average().orElseThrow())
+        .isCloseTo(0.8, within(0.2));
   }
 
   @Test

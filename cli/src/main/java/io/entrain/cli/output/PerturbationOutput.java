@@ -96,7 +96,8 @@ public final class PerturbationOutput extends JobConsole {
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if ((effect.recorded().isEmpty() && !FitMethod.of(config).hasHiddenPopulation()) || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
+    if ((effect.recorded().isEmpty() && !FitMethod.of(config).hasHiddenPopulation())
+        || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
       long excitatory = Arrays.stream(neurons).filter(config.population()::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
     }
@@ -192,7 +193,10 @@ public final class PerturbationOutput extends JobConsole {
   private static List<String> positions(int task, TaskPosition position) {
     List<String> lines = new ArrayList<>();
     String periods = Stream.of(Period.values()).filter(period -> !Double.isNaN(position.in(period).mean()))
-        .map(period -> period.name().toLowerCase(Locale.ROOT) + " " + RunText.withError("%.2f", position.in(period).mean(), position.in(period).error())).collect(Collectors.joining(", "));
+        .map(
+            period -> period.name().toLowerCase(Locale.ROOT) + " "
+                + RunText.withError("%.2f", position.in(period).mean(), position.in(period).error()))
+        .collect(Collectors.joining(", "));
     if (position.other() >= 0 && !periods.isEmpty()) {
       lines.add("between task #%d (0) and task #%d (1): %s".formatted(position.other() + 1, task + 1, periods));
     } else {

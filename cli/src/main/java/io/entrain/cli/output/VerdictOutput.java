@@ -110,7 +110,7 @@ public final class VerdictOutput extends JobConsole {
             results.choice().change().text(), effect.seconds(results.fromMs()), effect.seconds(results.toMs()),
             results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
             effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
-            new double[] {effect.seconds( results.recovery().fromMs()), effect.seconds( results.recovery().toMs())},
+            new double[] {effect.seconds(results.recovery().fromMs()), effect.seconds(results.recovery().toMs())},
             results.recovery().draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
   }
 
@@ -193,7 +193,8 @@ public final class VerdictOutput extends JobConsole {
     Recovery recovery = effect.results().recovery();
     return Optional.of(recovery).filter(Recovery::isDefined).map(
         _ -> "%s of the usual difference between the conditions, %s s%s.".formatted(
-            FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error()), effect.period(recovery.fromMs(), recovery.toMs()), draws(recovery.draws())));
+            FitBrief.percent(recovery.atEnd().mean(), recovery.atEnd().error()), effect.period(recovery.fromMs(), recovery.toMs()),
+            draws(recovery.draws())));
   }
 
   /** A clause with the spread of the recoveries of random sets of neurons; empty if there are none. */

@@ -50,7 +50,8 @@ record FanoCurve(double[] windowsMs, double[] medians) {
 
   /** The curve of all sessions together, from the results of {@link #measure}. */
   static FanoCurve of(double[] windowsMs, List<List<double[]>> sessions) {
-    double[] medians = Vectors.of(windowsMs.length, i -> Quantiles.of(sessions.stream().flatMapToDouble(own -> Arrays.stream(own.get(i))).toArray()).median());
+    double[] medians = Vectors
+        .of(windowsMs.length, i -> Quantiles.of(sessions.stream().flatMapToDouble(own -> Arrays.stream(own.get(i))).toArray()).median());
     int[] known = IntStream.range(0, medians.length).filter(i -> medians[i] > MIN_FANO).toArray();
     return new FanoCurve(
         Vectors.select(windowsMs, known), Vectors.select(medians, known));

@@ -63,7 +63,8 @@ public final class VariabilityFit {
     this.cells = Arrays.copyOf(cells, recorded.neurons());
     couplings = couplings(synapses, retained, recorded.sessions());
     hzPerCount = 1000 / recorded.windowMs() / Math.sqrt(recorded.timeCourse().varianceInWindow(recorded.windowMs()));
-    inputs = Vectors.of(recorded.neurons(), i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
+    inputs = Vectors.of(
+        recorded.neurons(), i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
     double[] own = Vectors.of(recorded.neurons(), i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
     strengths = missingStrengths(own);
     variances = Vectors.of(recorded.neurons(), i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));
@@ -196,7 +197,8 @@ public final class VariabilityFit {
   /** Replaces the targets of the first neurons. */
   private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
     return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
-      double[] values = Vectors.of(targets.neurons().size(), neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
+      double[] values =
+          Vectors.of(targets.neurons().size(), neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
       return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
     }).toArray(RealArray[]::new));
   }

@@ -150,7 +150,8 @@ class PartlyObservedTest {
       assertThat(couplings.ratesHz()[source]).isCloseTo(meanHz(source), within(1.5));
     }
     for (int first = 0; first < 4; first++) {
-      assertThat(new double[] {couplings.incoming().get(4, first), couplings.incoming().get(first, 5), couplings.incoming().get(7, first)}).containsOnly(0);
+      assertThat(new double[] {couplings.incoming().get(4, first), couplings.incoming().get(first, 5), couplings.incoming().get(7, first)})
+          .containsOnly(0);
     }
   }
 }
