@@ -163,7 +163,7 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
   }
 
   /** Every second trial of each task, beginning with its first one ({@code parity} 0) or its second one (1). */
-  SpikeTrains half(int parity) {
+  public SpikeTrains half(int parity) {
     int[] seen = new int[tasks()];
     return select(trial -> seen[trial.task]++ % 2 == parity);
   }

@@ -5,7 +5,6 @@ import io.entrain.fit.data.RateTable;
 import io.entrain.linalg.Vectors;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The rates to be learned in the bins in which fits are scored, so that a pilot run measures what the score will measure. */
 final class BinnedTargets {
@@ -89,10 +88,9 @@ final class BinnedTargets {
   double[] squaredErrors(SpikeTrains simulated) {
     double[] errors = new double[neurons];
     for (int task = 0; task < ratesHz.length; task++) {
-      int own = task;
-      List<SpikeTrains.Trial> trials = simulated.ofTask(own).trials();
-      double[][] first = psthHz(half(trials, 0));
-      double[][] second = psthHz(half(trials, 1));
+      SpikeTrains trials = simulated.ofTask(task);
+      double[][] first = psthHz(trials.half(0).trials());
+      double[][] second = psthHz(trials.half(1).trials());
       for (int i = 0; i < neurons; i++) {
         for (int bin = 0; bin < bins; bin++) {
           double wanted = ratesHz[task][i][bin];
@@ -101,10 +99,6 @@ final class BinnedTargets {
       }
     }
     return errors;
-  }
-
-  private static List<SpikeTrains.Trial> half(List<SpikeTrains.Trial> trials, int parity) {
-    return IntStream.range(0, trials.size()).filter(i -> i % 2 == parity).mapToObj(trials::get).toList();
   }
 
   private double[][] psthHz(List<SpikeTrains.Trial> trials) {

@@ -54,7 +54,7 @@ public final class ResponseEstimate {
     frequencies = Math.min(rows, MOST_FREQUENCIES);
     double[][] cosines = cosines(0);
     List<Spectrum> tasks = Parallel.map(spikes.tasks(), task -> {
-      Spectrum measured = spectrum(spikes.trials().stream().filter(trial -> trial.task() == task).toList(), cosines);
+      Spectrum measured = spectrum(spikes.ofTask(task).trials(), cosines);
       return expectedHz == null ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.condition(task), cosines));
     });
     responses = reduced ? filtered(tasks) : tasks.stream().map(Spectrum::mean).toList();

@@ -56,14 +56,13 @@ public final class StimulatedRates {
   static RateTable denoisedEffect(SpikeTrains trials, Stimulation stimulation, RateTable control, double binMs) {
     int first = stimulation.firstRow(binMs, control.bins());
     int end = stimulation.endRow(binMs, control.bins());
-    List<SpikeTrains.Trial> stimulated = trials.ofTask(stimulation.task()).trials();
-    if (stimulated.isEmpty()) {
+    SpikeTrains stimulated = trials.ofTask(stimulation.task());
+    if (stimulated.trials().isEmpty()) {
       return control.withValues((_, _, _) -> 0);
     }
     List<RateTable> halves = new ArrayList<>();
-    for (int parity = 0; parity < 2 && stimulated.size() > 1; parity++) {
-      List<SpikeTrains.Trial> half = IntStream.iterate(parity, i -> i < stimulated.size(), i -> i + 2).mapToObj(stimulated::get).toList();
-      RateTable effect = excess(new SpikeTrains(trials.neurons(), trials.periodMs(), trials.binMs(), half), stimulation, control, binMs);
+    for (int parity = 0; parity < 2 && stimulated.trials().size() > 1; parity++) {
+      RateTable effect = excess(stimulated.half(parity), stimulation, control, binMs);
       halves.add(residual(effect, control, stimulation, binMs));
     }
     double during = halves.isEmpty() ? 0 : reliability(halves.getFirst(), halves.getLast(), first, end);
