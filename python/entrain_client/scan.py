@@ -11,7 +11,7 @@ from . import alignment, command, display, scan_request, stored
 from .command import EntrainError
 from .record import Record
 from .results import PerturbationResults
-from .verdicts import footnote, in_the_brain, percent, recovery_notes
+from .verdicts import in_the_brain, percent, recovery_notes, with_footnotes
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -81,12 +81,9 @@ class Scan:
         columns["in the network (Hz)"] = [f"{hz:+.2f} ± {high - hz:.2f}" for hz, high in zip(table.change_hz, table.high_hz)]
         verdicts = [verdict for effect in self.effects for verdict in effect.verdicts]
         columns["in the brain (Hz)"] = list(map(in_the_brain, verdicts))
-        reasons = list(map(footnote, verdicts))
-        numbers = {reason: number for number, reason in enumerate(dict.fromkeys(reasons), 1)}
-        columns["verdict"] = [f"{verdict} [{numbers[reason]}]" for verdict, reason in zip(table.verdict, reasons)]
+        columns["verdict"], notes = with_footnotes(verdicts)
         if np.isfinite(table.recovery).any():
             columns["recovery ± s.e. (%)"] = list(map(percent, table.recovery, table.recovery_error))
-        notes = [f"[{number}] {reason}" for reason, number in numbers.items()]
         return columns, [*notes, "Changes in the network have the 95 % interval of sampling noise.", *recovery_notes(self.warnings)]
 
     def _varying_fits(self) -> List[str]:

@@ -25,12 +25,12 @@ class Verdicts(Records):
 
     def _columns(self) -> Tuple[Dict[str, List[str]], List[str]]:
         """The cells of each column, and the numbered explanations."""
-        notes = list(dict.fromkeys(map(footnote, self)))
-        rows = [_cells(effect, notes.index(footnote(effect)) + 1) for effect in self]
-        return {name: [row[name] for row in rows] for name in rows[0]}, [f"[{number}] {note}" for number, note in enumerate(notes, 1)]
+        verdicts, notes = with_footnotes(self)
+        rows = list(map(_cells, self))
+        return {**{name: [row[name] for row in rows] for name in rows[0]}, "verdict": verdicts}, notes
 
 
-def _cells(effect: Record, note: int) -> Dict[str, str]:
+def _cells(effect: Record) -> Dict[str, str]:
     def number(name: str, style: str) -> str:
         return "-" if effect.get(name) is None else format(effect[name], style)
 
@@ -40,13 +40,15 @@ def _cells(effect: Record, note: int) -> Dict[str, str]:
         "in the network (Hz)": number("change_hz", "+.2f"),
         "sampling noise (95 %)": span(effect.get("low_hz"), effect.get("high_hz")),
         "in the brain (Hz)": in_the_brain(effect),
-        "verdict": f"{effect.verdict} [{note}]",
     }
 
 
-def footnote(effect: Record) -> str:
-    """The explanation without the number of trials, which the table shows, so that many rows can share it."""
-    return re.sub(r"about \d+ trials", "so many trials", effect.explanation)
+def with_footnotes(effects: Sequence[Record]) -> Tuple[List[str], List[str]]:
+    """Each verdict with the number of its explanation, and these explanations. They leave the number of trials to the table."""
+    reasons = [re.sub(r"about \d+ trials", "so many trials", effect.explanation) for effect in effects]
+    numbers = {reason: number for number, reason in enumerate(dict.fromkeys(reasons), 1)}
+    verdicts = [f"{effect.verdict} [{numbers[reason]}]" for effect, reason in zip(effects, reasons)]
+    return verdicts, [f"[{number}] {reason}" for reason, number in numbers.items()]
 
 
 def in_the_brain(effect: Record) -> str:

@@ -19,31 +19,17 @@ import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The scores, checks and effects of a cross-validation, in each complete fit and across folds. */
 record StudySection(Path directory, List<FoldScore> scores) {
   /** Effects in single fits. Further perturbations are only counted. */
   private static final int MAX_EFFECTS = 10_000;
-
-  /** A row of a table, and the fold that it belongs to. */
-  private record Row(int fold, AttributeTable table, int index) {
-    String text(String column) {
-      return table.textOr(column, index, "");
-    }
-
-    double number(String column) {
-      return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
-    }
-  }
 
   /** {@code names}: the directories of all fits, also of incomplete ones. */
   void addTo(ObjectNode json, List<String> names) {
@@ -104,21 +90,23 @@ record StudySection(Path directory, List<FoldScore> scores) {
         json.put("omitted_effects", json.path("omitted_effects").asInt() + 1);
       } else if (ReportData.admit(StoredResults.ofFits(directory, folder.resolve(name), "'entrain perturb DIR' again"), json)) {
         AttributeTable table = VerdictsSection.read(folder.resolve(name));
-        double[] folds = table.numbers("fold");
         String title = title(table, name);
-        for (List<Row> group : grouped(IntStream.range(0, folds.length).mapToObj(row -> new Row((int) folds[row], table, row)), "group")) {
-          ObjectNode effect =
-              json.withArrayProperty("effects").addObject().put("title", title).put("group", group.getFirst().text("group"));
-          effect.set("change_hz", Json.of(FoldScore.overFolds(group, Row::fold, row -> row.number("change_hz"))));
-          effect.set(
-              "fits", ReportData.table(table.select(group.stream().mapToInt(Row::index).toArray()))
-                  .retain(
-                      "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz",
-                      "verdict", "verdict_text", "explanation"));
-        }
+        table.groups("group").forEach(
+            (group, rows) -> describe(table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
         effects += table.rows();
       }
     }
+  }
+
+  /** Adds the effect on a group, from its rows in the table of all fits. */
+  private static void describe(AttributeTable fits, ObjectNode effect) {
+    double[] folds = fits.numbers("fold");
+    double[] changesHz = fits.numbers("change_hz");
+    List<Integer> rows = IntStream.range(0, fits.rows()).boxed().toList();
+    effect.set("change_hz", Json.of(FoldScore.overFolds(rows, row -> (int) folds[row], row -> changesHz[row])));
+    effect.set(
+        "fits", ReportData.table(fits).retain(
+            "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz", "verdict", "verdict_text", "explanation"));
   }
 
   /** The perturbation with the ids of its units, and with its period, which only the tables of the single fits have. */
@@ -132,9 +120,5 @@ record StudySection(Path directory, List<FoldScore> scores) {
         .resolve(fileName.replace(FoldTables.EFFECTS_SUFFIX, PerturbationResultsFile.VERDICTS_SUFFIX));
     return Optional.of(single).filter(Files::exists).map(AttributeCsv::read).filter(table -> table.rows() > 0)
         .map(table -> "%s, %s to %s ms".formatted(title, table.text("from_ms", 0), table.text("to_ms", 0))).orElse(title);
-  }
-
-  private static Collection<List<Row>> grouped(Stream<Row> rows, String column) {
-    return rows.collect(Collectors.groupingBy(row -> row.text(column), LinkedHashMap::new, Collectors.toList())).values();
   }
 }
