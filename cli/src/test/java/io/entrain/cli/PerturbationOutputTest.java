@@ -62,6 +62,7 @@ class PerturbationOutputTest {
     assertThat(text.out()).contains("-0.015 to -0.001 s after the stimulus", "the mean change after the stimulus").doesNotContain("NaN");
 
     JsonNode result = new ObjectMapper().readTree(CommandRun.of(Stream.concat(command.stream(), Stream.of("json")).toArray()).out());
+    assertThat(result.path("recovery_period_s").isNull()).isTrue();
     JsonNode others = result.path("effects").path(1);
     assertThat(others.path("reason").asText()).isEqualTo("ends_in_stimulus");
     try (Hdf5File file = Hdf5File.open(Path.of(result.path("files").path(0).asText()))) {

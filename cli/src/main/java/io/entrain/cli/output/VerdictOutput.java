@@ -49,7 +49,7 @@ public final class VerdictOutput extends JobConsole {
       List<EffectVerdict> effects,
       List<SessionEffect> sessions,
       @Nullable Estimate recovery,
-      double[] recoveryPeriodS,
+      double @Nullable [] recoveryPeriodS,
       List<Double> recoveryDraws,
       @Nullable TimeJump timeJump,
       List<Path> files,
@@ -87,6 +87,7 @@ public final class VerdictOutput extends JobConsole {
   public void report(JobEvent event) {
     PerturbJob.Effect effect = (PerturbJob.Effect) event;
     PerturbationResults results = effect.results();
+    Recovery recovery = results.recovery();
     endStep();
     screen.logTo(directory.resolve(LOG));
     screen.text("%s, %d pairs of trials of each task".formatted(subject(effect), results.trials()));
@@ -101,7 +102,7 @@ public final class VerdictOutput extends JobConsole {
       List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, directory, figures));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
-      if (results.recovery().isDefined()) {
+      if (recovery.isDefined()) {
         screen.text("recovery: " + drawn.get(1));
       }
     }
@@ -109,9 +110,9 @@ public final class VerdictOutput extends JobConsole {
         new Fields(
             results.choice().change().text(), effect.seconds(results.fromMs()), effect.seconds(results.toMs()),
             results.checkpointLoop(), results.perturbed().neurons().length, results.trials(),
-            effect.verdicts(), effect.sessions(), results.recovery().isDefined() ? results.recovery().atEnd() : null,
-            new double[] {effect.seconds(results.recovery().fromMs()), effect.seconds(results.recovery().toMs())},
-            results.recovery().draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
+            effect.verdicts(), effect.sessions(), recovery.isDefined() ? recovery.atEnd() : null,
+            recovery.isDefined() ? new double[] {effect.seconds(recovery.fromMs()), effect.seconds(recovery.toMs())} : null,
+            recovery.draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats()));
   }
 
   /** The folder of a result, with the data directory as the user has named it. */
