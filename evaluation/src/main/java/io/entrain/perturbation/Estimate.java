@@ -19,6 +19,9 @@ public record Estimate(double mean, double error) {
   public static Estimate of(double[] values) {
     double[] defined = Vectors.defined(values);
     int count = defined.length;
+    if (count == 0) {
+      return UNKNOWN; // the NaN of 0 / 0 has other bits on other processors
+    }
     return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
   }
 
