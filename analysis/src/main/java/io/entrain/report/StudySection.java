@@ -92,7 +92,8 @@ record StudySection(Path directory, List<FoldScore> scores) {
         AttributeTable table = VerdictsSection.read(folder.resolve(name));
         String title = title(table, name);
         table.groups("group").forEach(
-            (group, rows) -> describe(table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
+            (group, rows) -> describe(
+                table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
         effects += table.rows();
       }
     }
@@ -106,7 +107,8 @@ record StudySection(Path directory, List<FoldScore> scores) {
     effect.set("change_hz", Json.of(FoldScore.overFolds(rows, row -> (int) folds[row], row -> changesHz[row])));
     effect.set(
         "fits", ReportData.table(fits).retain(
-            "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz", "verdict", "verdict_text", "explanation"));
+            "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz", "verdict", "verdict_text",
+            "explanation"));
   }
 
   /** The perturbation with the ids of its units, and with its period, which only the tables of the single fits have. */
