@@ -4,8 +4,9 @@ import io.entrain.perturbation.TimeBins.Period;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What a perturbation changes in the neurons that it does not act on itself.
@@ -25,7 +26,7 @@ public record Effect(
     int pairs,
     int events,
     Estimate eventChangeHz,
-    List<PeriodEffect> periods,
+    Map<Period, PeriodEffect> periods,
     double[] beyond,
     List<Estimate> squaresHz2,
     TaskPosition position) {
@@ -64,7 +65,7 @@ public record Effect(
       beyond[bin] = share(change, neurons);
       squares.add(Estimate.of(Arrays.stream(neurons).mapToDouble(neuron -> square(change.of(neuron))).toArray()));
     }
-    List<PeriodEffect> periods = Stream.of(Period.values()).map(period -> PeriodEffect.of(pairs, neurons, period)).toList();
+    Map<Period, PeriodEffect> periods = Period.each(period -> PeriodEffect.of(pairs, neurons, period));
     return new Effect(neurons.length, pairs.count(), pairs.events(), pairs.eventChangeHz(neurons), periods, beyond, squares, position);
   }
 
@@ -80,7 +81,7 @@ public record Effect(
 
   /** The effect in a part of the trial. */
   public PeriodEffect in(Period period) {
-    return periods.get(period.ordinal());
+    return Objects.requireNonNull(periods.get(period));
   }
 
   /**

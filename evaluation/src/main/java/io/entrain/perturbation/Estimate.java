@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -25,11 +26,11 @@ public record Estimate(double mean, double error) {
     return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
   }
 
-  static double[] means(List<Estimate> estimates) {
+  static double[] means(Collection<Estimate> estimates) {
     return estimates.stream().mapToDouble(Estimate::mean).toArray();
   }
 
-  static double[] errors(List<Estimate> estimates) {
+  static double[] errors(Collection<Estimate> estimates) {
     return estimates.stream().mapToDouble(Estimate::error).toArray();
   }
 

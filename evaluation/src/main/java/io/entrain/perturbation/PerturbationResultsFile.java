@@ -238,8 +238,8 @@ public final class PerturbationResultsFile {
         .array("task_distance_hz", tasks.stream().map(task -> task.perturbation().position().distanceHz()).toArray(double[][]::new))
         .array("position", series(tasks, effect -> Estimate.means(effect.position().changed())))
         .array("position_error", series(tasks, effect -> Estimate.errors(effect.position().changed())))
-        .array("period_position", series(tasks, effect -> Estimate.means(effect.position().periods())))
-        .array("period_position_error", series(tasks, effect -> Estimate.errors(effect.position().periods())))
+        .array("period_position", series(tasks, effect -> Estimate.means(effect.position().periods().values())))
+        .array("period_position_error", series(tasks, effect -> Estimate.errors(effect.position().periods().values())))
         .array("nearer_other_alone", ofSets(tasks, effect -> effect.position().nearerAlone()))
         .array("nearer_other_changed", ofSets(tasks, effect -> effect.position().nearerChanged()))
         .doubles("recovery_course", Estimate.means(recovery.course()))
@@ -268,6 +268,6 @@ public final class PerturbationResultsFile {
   }
 
   private static double[][][] periods(List<TaskEffects> tasks, ToDoubleFunction<PeriodEffect> value) {
-    return series(tasks, effect -> effect.periods().stream().mapToDouble(value).toArray());
+    return series(tasks, effect -> effect.periods().values().stream().mapToDouble(value).toArray());
   }
 }

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Where the activity of a task lies between this task and the nearest other one: 1 is where it is on average without a perturbation, 0
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param nearerChanged the same with the perturbation
  */
 public record TaskPosition(
-    int other, double[] distanceHz, List<Estimate> changed, List<Estimate> periods, double nearerAlone, double nearerChanged) {
+    int other, double[] distanceHz, List<Estimate> changed, Map<Period, Estimate> periods, double nearerAlone, double nearerChanged) {
   /**
    * Finds the position of a task.
    *
@@ -41,12 +41,12 @@ public record TaskPosition(
     if (axes.isEmpty()) {
       return new TaskPosition(
           -1, Vectors.of(bins.count(), _ -> Double.NaN), Collections.nCopies(bins.count(), Estimate.UNKNOWN),
-          Collections.nCopies(Period.values().length, Estimate.UNKNOWN), nearerAlone, nearerChanged);
+          Period.each(_ -> Estimate.UNKNOWN), nearerAlone, nearerChanged);
     }
     Map.Entry<Integer, TaskAxis> nearest =
         Collections.min(axes.entrySet(), Comparator.comparingDouble(other -> other.getValue().squaredDistance(0, bins.count())));
     TaskAxis axis = nearest.getValue();
-    List<Estimate> periods = Stream.of(Period.values()).map(period -> axis.position(bins.begin(period), bins.end(period))).toList();
+    Map<Period, Estimate> periods = Period.each(period -> axis.position(bins.begin(period), bins.end(period)));
     double[] distanceHz =
         Vectors.of(bins.count(), bin -> Math.sqrt(axis.squaredDistance(bin, bin + 1) / neurons.length) / bins.seconds(bin, bin + 1));
     List<Estimate> changed = IntStream.range(0, bins.count()).mapToObj(bin -> axis.position(bin, bin + 1)).toList();
@@ -64,6 +64,6 @@ public record TaskPosition(
 
   /** The position in a part of the trial. */
   public Estimate in(Period period) {
-    return periods.get(period.ordinal());
+    return Objects.requireNonNull(periods.get(period));
   }
 }

@@ -3,6 +3,9 @@ package io.entrain.perturbation;
 import io.entrain.config.TimeConfig;
 import io.entrain.linalg.Vectors;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,7 +25,16 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
   public enum Period {
     BEFORE,
     DURING,
-    AFTER
+    AFTER;
+
+    /** A value for each period, in their order. */
+    static <T> Map<Period, T> each(Function<Period, T> value) {
+      Map<Period, T> values = new EnumMap<>(Period.class);
+      for (Period period : values()) {
+        values.put(period, value.apply(period));
+      }
+      return values;
+    }
   }
 
   /**

@@ -77,8 +77,8 @@ class EffectTest {
   private static double halfTime(TimeBins bins, double decayMs, double error) {
     List<Estimate> squares = Arrays.stream(bins.centresMs())
         .mapToObj(time -> new Estimate(Math.exp(-2 * Math.max(0, time - 200) / decayMs), error)).toList();
-    TaskPosition none = new TaskPosition(-1, new double[0], List.of(), List.of(), Double.NaN, Double.NaN);
-    return new Effect(2, 9, 0, new Estimate(0, 0), List.of(), new double[0], squares, none).halfTimeMs(bins);
+    TaskPosition none = new TaskPosition(-1, new double[0], List.of(), Map.of(), Double.NaN, Double.NaN);
+    return new Effect(2, 9, 0, new Estimate(0, 0), Map.of(), new double[0], squares, none).halfTimeMs(bins);
   }
 
   @Test
