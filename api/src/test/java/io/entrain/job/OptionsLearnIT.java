@@ -137,7 +137,7 @@ class OptionsLearnIT {
         """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
     train(60);
     TestJob.run(new TestJob.Request(directory, 60, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
-    assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(2).allSatisfy(score -> {
+    assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(4).allSatisfy(score -> {
       assertThat(score.neurons()).isEqualTo(100);
       assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(12));
       assertThat(score.explainedAroundMean()).isGreaterThan(0.45);
