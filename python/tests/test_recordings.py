@@ -191,7 +191,7 @@ class RecordingsTest(unittest.TestCase):
 
     def test_takes_tables_that_become_data_frames(self) -> None:
         intervals = types.SimpleNamespace(as_dataframe=lambda: {"start": TABLE["start_time"], "end": TABLE["stop_time"]})
-        lines = Path(trials_file(intervals, self.folder)).read_text().splitlines()
+        lines = Path(trials_file(intervals, self.folder)).read_text(encoding="utf-8-sig").splitlines()
         self.assertEqual(lines[:2], ["start_time,stop_time", "0,0.5"])
 
     def test_uses_the_file_of_an_unchanged_nwb_object(self) -> None:
