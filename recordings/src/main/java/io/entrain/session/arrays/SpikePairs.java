@@ -2,7 +2,6 @@ package io.entrain.session.arrays;
 
 import io.entrain.config.ConfigException;
 import io.entrain.session.Meaning;
-import io.entrain.session.reading.Identifiers;
 import io.entrain.session.reading.Question;
 import io.entrain.session.reading.Question.Answer;
 import io.entrain.session.reading.ReadingOptions;
@@ -38,8 +37,9 @@ record SpikePairs(NamedArray array, List<NumberGrid> matrices) {
 
   /** The column with the units: the one that the user names; or, in an array that is called spike times, the only one without fractions. */
   Optional<Integer> unitColumn(ReadingOptions options) {
-    if (!options.ids().unit().isEmpty() && !options.ids().deniesUnits()) {
-      return Optional.of(Identifiers.indexOf("--unit-id", options.ids().unit().getLast(), COLUMNS));
+    int named = COLUMNS.indexOf(String.join(",", options.ids().unit()));
+    if (named >= 0) {
+      return Optional.of(named);
     }
     boolean stated = array.rank(Meaning.SPIKE_TIME) >= 0 && options.values().orElse(Values.COUNTS) == Values.COUNTS;
     return possibleUnitColumns().stream()

@@ -208,7 +208,7 @@ class ArrayLayoutTest {
 
   @Test
   void shouldReadTwoColumnsAsBinsIfAnOptionSaysSoAlthoughOneAscends() throws IOException {
-    options = options.withBin(1).withAxes("time,unit");
+    options = options.withBin(1).withAxes("time,unit").withIds(Identifiers.NONE.withUnit(List.of("area", "unit"))); // for other sources
     with("rates", grid(40, 2, IntStream.range(0, 80).mapToDouble(i -> i % 2 == 0 ? i * 0.25 : 3).toArray()));
     assertThat(((BinnedRecording) read()).counts()).hasSize(80).startsWith(0, 3, 0.5f, 3);
   }
