@@ -49,6 +49,8 @@ class OtherToolsIT {
         List.of("convert", folder.resolve(recording), folder.resolve("out.h5"), "--by", "side", "--bin", "500ms", "--smooth", "none"));
     words.addAll(recording.endsWith(".nc") ? List.of() : List.of("--align", "cue", "--window", "0s:1s"));
     words.addAll(trials.isEmpty() ? List.of() : List.of("--trials", folder.resolve(trials)));
+    // One unit is observed only in a part of the session, which a table cannot state.
+    words.addAll(recording.matches(".*\\.(nwb|nc)") ? List.of() : List.of("--drop-gaps"));
     return CommandRun.of(words.toArray());
   }
 
@@ -81,7 +83,7 @@ class OtherToolsIT {
 
   @Test
   void shouldFindTheAreasOfUnitsThatListAllElectrodesInTheLatestFormatOfHdf5() {
-    CommandRun.succeed("convert", folder.resolve("latest.nwb"), folder.resolve("areas.h5"), "--keep-trials", "correct");
+    CommandRun.succeed("convert", folder.resolve("latest.nwb"), folder.resolve("areas.h5"), "--keep-trials", "correct", "--drop-gaps");
     try (Hdf5File file = Hdf5File.open(folder.resolve("areas.h5"))) {
       assertThat(file.texts("neurons/area")).containsExactly("CTX", "CTX", "TH", "TH");
     }
