@@ -61,7 +61,7 @@ final class BinnedArrays {
     if (possible.isEmpty() && deep.isPresent()) {
       throw new DataFileException(
           path, deep.get().name() + " has the size " + Shapes.describe(deep.get().shape()),
-          "must have at most the axes trials, time and units; put the trials of all conditions on one axis, with a table that describes them");
+          "must have at most the axes trials, time and units; put the trials of all conditions on one axis, and describe them in a table");
     } else if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
       throw new DataFileException(path, "has spike times, but not their units", "must have the unit of each spike in spike_clusters");
     }
