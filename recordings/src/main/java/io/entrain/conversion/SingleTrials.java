@@ -27,7 +27,7 @@ final class SingleTrials {
   private static final long MAX_FINEST_VALUES = 50_000_000;
 
   /** A time in which so many spikes would be expected has some of them. */
-  private static final double MOST_MISSED = 50;
+  private static final double MIN_MISSING_SPIKES = 50;
 
   /** Spike times that were rounded leave a silence of up to this length at the ends of a window, s. */
   private static final double RESOLUTION_S = 0.005;
@@ -179,7 +179,7 @@ final class SingleTrials {
     if (!(times.recording() instanceof SpikeRecording spikes)) {
       return notes;
     }
-    double longestS = Math.max(RESOLUTION_S, MOST_MISSED * timing.lengthS() / range.getCount());
+    double longestS = Math.max(RESOLUTION_S, MIN_MISSING_SPIKES * timing.lengthS() / range.getCount());
     List<String> ends = new ArrayList<>();
     if (range.getMin() > longestS) {
       ends.add(String.format(Locale.ROOT, "before %.2f s", timing.startS() + range.getMin()));

@@ -27,7 +27,7 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
   private static final double MIN_SESSION_WINDOWS = 3;
 
   /** If the windows follow each other by less than this part of their length, the trials are nearly the same. */
-  private static final double LEAST_DISTANCE = 0.05;
+  private static final double MIN_SPACING = 0.05;
 
   public static TrialWindows around(double[] zeroS, Window window) {
     return new TrialWindows(
@@ -62,7 +62,7 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
   /** Whether times of trials are far enough apart to be on the clock of a session, and cover at least this many windows. */
   public static boolean spanASession(double[] timesS, Window window, double windows) {
     DoubleSummaryStatistics range = Arrays.stream(timesS).summaryStatistics();
-    double least = Math.max(windows, LEAST_DISTANCE * (timesS.length - 1));
+    double least = Math.max(windows, MIN_SPACING * (timesS.length - 1));
     return range.getMax() - range.getMin() >= least * window.lengthS();
   }
 

@@ -41,7 +41,7 @@ public final class TrialEvents {
   public static final String ALIGNMENT_NOTE = "alignment_note";
 
   /** An event counts if it lies in the window in at least this share of the trials. */
-  private static final double LEAST_SHARE = 0.8;
+  private static final double MIN_TRIAL_SHARE = 0.8;
 
   private static final Set<String> NO_EVENTS = Set.of(
       ConvertedRecording.TASK, Trials.RECORDED_TASK, ConvertedRecording.FOLD, "trial", "id", Trials.STOP, SessionPart.COLUMN, TIME_UNIT,
@@ -160,7 +160,7 @@ public final class TrialEvents {
   }
 
   private boolean isInWindow(double[] timesS) {
-    return inside(timesS, used).length >= LEAST_SHARE * used.length && tasks.stream().allMatch(own -> inside(timesS, own).length > 0);
+    return inside(timesS, used).length >= MIN_TRIAL_SHARE * used.length && tasks.stream().allMatch(own -> inside(timesS, own).length > 0);
   }
 
   /** The times of some trials that lie in the window. */
