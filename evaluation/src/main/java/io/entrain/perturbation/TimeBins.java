@@ -80,7 +80,7 @@ public record TimeBins(double dtMs, int[] edges, int during, int after) {
     };
   }
 
-  /** The period in which the effect on a group is measured. A perturbation that ends within the stimulus has no bins of its own. */
+  /** The period in which the effect is measured: during the perturbation, or after the stimulus if the perturbation ends within it. */
   public Period measured() {
     return during < after ? Period.DURING : Period.AFTER;
   }
