@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares the effects of perturbations: python3 compare_effects.py FIGURE.png TEACHER NETWORK...
 
-All networks were tested with TEACHER/perturbations.csv. The change of the rate of each neuron during a perturbation, in each task, is
+All networks got the perturbations of the teacher. The change of the rate of each neuron during a perturbation, in each task, is
 compared with that in the teacher; perturbed neurons are left out. Correlations are medians over the perturbations.
 Needs NumPy, h5py and Matplotlib.
 """

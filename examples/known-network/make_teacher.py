@@ -97,18 +97,17 @@ def trials() -> Iterable[tuple[float, float, float, str]]:
         yield start / 1000, (start + duration) / 1000, (start + SETTLE_MS + CUE_MS) / 1000, "left" if trial < TRIALS else "right"
 
 
-def perturbations(groups: list[str], rng: random.Random) -> Iterable[tuple[str, str, str, str, str]]:
+def perturbations(groups: list[str], rng: random.Random) -> Iterable[tuple[str, str, str]]:
     """What is done for 400 ms after the cue. Neurons are given by their numbers, which are the same in the networks that learn this one."""
-    during = (f"{CUE_MS + 100} ms", f"{CUE_MS + 500} ms")
     for group in sorted(set(groups)):
         first = groups.index(group) + 1
         numbers = f"{first}:{first + groups.count(group) - 1}"
         name = group.replace(" ", "-")
         # Without inhibition, the neurons would fire much faster than in any recorded trial.
-        yield (f"{name}-silenced", numbers, "", *during) if group.endswith("exc") else (f"{name}-driven", "", f"{numbers}: 0.2", *during)
+        yield (f"{name}-silenced", numbers, "") if group.endswith("exc") else (f"{name}-driven", "", f"{numbers}: 0.2")
     for tenth in range(1, 5):
         numbers = ",".join(map(str, sorted(rng.sample(range(1, len(groups) + 1), len(groups) // 10))))
-        yield (f"tenth{tenth}-silenced", numbers, "", *during) if tenth % 2 else (f"tenth{tenth}-driven", "", f"{numbers}: 0.4", *during)
+        yield (f"tenth{tenth}-silenced", numbers, "") if tenth % 2 else (f"tenth{tenth}-driven", "", f"{numbers}: 0.4")
 
 
 def main(folder: str, seed: int) -> None:
@@ -122,7 +121,11 @@ def main(folder: str, seed: int) -> None:
     rng = random.Random(seed)
     write_table(f"{folder}/synapses.csv", ["from", "to", "weight"], synapses(groups, rng))
     write_table(f"{folder}/trials.csv", ["start_time", "stop_time", "cue", "side"], trials())
-    write_table(f"{folder}/perturbations.csv", ["name", "silence", "drive", "from", "to"], perturbations(groups, rng))
+    changes = list(perturbations(groups, rng))
+    # The times of the teacher count from the end of its stimulus, and those of a network that has learned its trials from the cue.
+    for name, cue_ms in (("perturbations", CUE_MS), ("perturbations-from-cue", 0)):
+        rows = ((*change, f"{cue_ms + 100} ms", f"{cue_ms + 500} ms") for change in changes)
+        write_table(f"{folder}/{name}.csv", ["name", "silence", "drive", "from", "to"], rows)
 
 
 if __name__ == "__main__":

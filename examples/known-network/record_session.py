@@ -2,7 +2,7 @@
 """Writes what a laboratory would have recorded of the teacher: python3 record_session.py TEACHER SESSION.h5
 
 The session has the trials of 'entrain test TEACHER --spikes all', and those in which some neurons were driven, as by light: the trials of
-'entrain test TEACHER --perturbations TEACHER/perturbations.csv --spikes all'. SESSION.stimulations.csv describes them for
+'entrain perturb TEACHER --perturbations TEACHER/perturbations.csv --spikes all'. SESSION.stimulations.csv describes them for
 'entrain convert'. Needs NumPy and h5py.
 """
 import csv

@@ -42,10 +42,6 @@ class Alignment(NamedTuple):
         """Converts ms after the end of the stimulus to seconds after the event."""
         return np.round(self.start_s + times_ms / 1000, 9)
 
-    def milliseconds(self, time_s: float) -> float:
-        """The inverse of :meth:`seconds`."""
-        return round(1000 * (time_s - self.start_s), 6)
-
     def task_names(self, tasks: int) -> List[str]:
         """The names of the conditions, or numbers from 1 if there are none. Perturbations leave out the last, stimulated conditions."""
         if self.tasks is not None and (len(self.tasks) == tasks or len(self.tasks) == tasks + self._stimulated_tasks()):

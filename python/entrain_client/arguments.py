@@ -2,7 +2,7 @@
 
 import numbers
 from pathlib import Path
-from typing import Dict, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -13,8 +13,6 @@ from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
-# Smaller numbers without a unit are more likely to be seconds than ms.
-_MIN_BARE_MS = 10
 
 
 def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
@@ -43,22 +41,19 @@ def changed_inputs(
     }
 
 
-def check_period(during: Optional[Tuple[object, object]], during_s: object) -> None:
-    """Refuses a perturbation with two periods, or with a ``during`` that seems to be in seconds."""
-    if during is None:
-        return
-    if during_s is not None:
-        raise EntrainError("during and during_s: only one of them can be given")
-    if 0 < max((abs(float(time)) for time in during if isinstance(time, numbers.Real)), default=0) < _MIN_BARE_MS:
-        begin, end = during
-        raise EntrainError(
-            f"during=({begin}, {end}) is in ms; for seconds after the alignment event, write during_s=({begin}, {end}), "
-            'and for such short times, texts such as "2ms"')
-
-
-def time_ms(given: object) -> object:
-    """A time with its unit. Numbers are ms."""
-    return f"{given}ms" if isinstance(given, numbers.Real) else given
+def perturbation(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
+    """The options of ``entrain perturb`` for the arguments of ``Experiment.perturb``. ``network``: the one whose neurons are meant."""
+    options = dict(given)
+    if "during" in options:
+        raise EntrainError("during: give during_s, in seconds after the alignment event, or as texts such as 'go+100ms'")
+    period = options.pop("during_s", None)
+    begin, end = (None, None) if period is None else period
+    drive = options.get("drive")
+    return {
+        **options, "from": time(begin), "to": time(end), "silence": neurons("silence", options.get("silence"), network),
+        "drive": None if drive is None else f"{neurons('drive', drive[0], network)}: {drive[1]}",
+        **changed_inputs(options.get("shift"), options.get("strength"), options.get("mix")),
+    }  # fmt: skip
 
 
 def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:

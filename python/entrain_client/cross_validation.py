@@ -1,7 +1,6 @@
 """Cross-validation: a fit for each fold of a recording."""
 
 import os
-import re
 from collections import Counter
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
@@ -154,13 +153,7 @@ class CrossValidation:
         silence: Neurons = None,
         drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        *,
-        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
-        during_s: Optional[Tuple[float, float]] = None,
-        shift: Union[str, Tuple[str, float], None] = None,
-        strength: Union[str, Tuple[str, float], None] = None,
-        mix: Union[str, Mapping[str, float], None] = None,
-        **options: object,
+        **options: Any,
     ) -> FoldEffects:
         """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`.
 
@@ -169,17 +162,9 @@ class CrossValidation:
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
         first = Path(self.scores.directory[0])
-        arguments.check_period(during, during_s)
-        aligned = alignment.of(first)
-        period = during_s if during is None else [_after_event(time, aligned) for time in during]
-        begin, end = (None, None) if period is None else map(arguments.time, period)
-        given: Dict[str, object] = {
-            "ntrials": trials, "silence": arguments.neurons("silence", silence, first), "cut": cut, "from": begin, "to": end,
-            "drive": None if drive is None else f"{arguments.neurons('drive', drive[0], first)}: {drive[1]}",
-            **arguments.changed_inputs(shift, strength, mix), **options,
-        }  # fmt: skip
+        given = arguments.perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, first)
         (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
-        named = aligned.with_ids
+        named = alignment.of(first).with_ids
         folds = [
             {"perturbation": named(group.perturbation), "fold": fit.fold, "seed": fit.seed, **fit.effect}
             for group in result.effects
@@ -238,12 +223,6 @@ def cross_validate(
     words = command.options(given, joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
     return CrossValidation(directory, result)
-
-
-def _after_event(time: Union[float, str], aligned: alignment.Alignment) -> arguments.Time:
-    """Converts a time after the end of the stimulus, in ms unless it has a unit. A time that names its event stays as it is."""
-    plain = re.fullmatch(r"\s*([-+]?[\d.]+(?:e[-+]?\d+)?)\s*(ms|s)?\s*", str(time))
-    return time if plain is None else aligned.start_s + float(plain[1]) / (1 if plain[2] == "s" else 1000)
 
 
 def _table(rows: Sequence[Dict[str, Any]]) -> Record:

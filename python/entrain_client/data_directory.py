@@ -132,17 +132,11 @@ class Experiment:
         self._training = weakref.ref(training)
         return training
 
-    def test(
-        self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any
-    ) -> Union[TestResults, PerturbationResults]:
+    def test(self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any) -> TestResults:
         """Simulates trials with frozen weights (by default, one of each condition) and returns the results.
 
         ``neurons``: the neurons whose currents are recorded, or ``"all"``; by default, the first ``example_neurons``, and some that
-        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.
-        With ``silence``, ``drive``, ``cut``, ``shift``, ``strength`` or ``mix``, see :meth:`perturb`.
-        """
-        if options.keys() & {"silence", "drive", "cut", "shift", "strength", "mix"}:
-            return self.perturb(trials, **options)
+        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.        """
         everything = isinstance(neurons, str) and neurons == "all"
         chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
@@ -159,8 +153,7 @@ class Experiment:
         silence: Neurons = None,
         drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
-        during_s: Optional[Tuple[float, float]] = None,
+        during_s: Optional[Tuple[Time, Time]] = None,
         shift: Optional[Tuple[str, float]] = None,
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
@@ -185,8 +178,8 @@ class Experiment:
         directory = self._ready()
         if seed is None and (earlier := next(_simulations[directory.resolve()])):
             seed = _FIRST_UNNAMED_SEED + earlier
-        change = dict(silence=silence, drive=drive, cut=cut, during=during, during_s=during_s, shift=shift, strength=strength, mix=mix)
-        if any(value is not None for value in change.values()):
+        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        if "during" in options or any(value is not None for value in change.values()):
             return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore})
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
@@ -213,12 +206,11 @@ class Experiment:
         silence: Neurons = None,
         drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        during: Optional[Tuple[Union[float, str], Union[float, str]]] = None,
+        *,
         shift: Optional[Tuple[str, float]] = None,
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
-        *,
-        during_s: Optional[Tuple[float, float]] = None,
+        during_s: Optional[Tuple[Time, Time]] = None,
         controls: Optional[int] = None,
         restore: Optional[Checkpoint] = None,
         spikes: Optional[str] = None,
@@ -230,8 +222,7 @@ class Experiment:
         they receive in addition. ``cut``: synapses that have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows
         of a table with their ids, ids such as ``by_id([55, 8])``, indices such as ``by_index([0, 1])``, or a Boolean mask; synapses are a
         filter such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after
-        the event that the recorded trials are aligned to; by default, it lasts for the whole trial. ``during``: the same in ms after the
-        end of the stimulus, or as texts such as ``"go+100ms"``.
+        the event that the recorded trials are aligned to, or as texts such as ``"go+100ms"``; by default, it lasts for the whole trial.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
@@ -239,20 +230,12 @@ class Experiment:
 
         ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
         checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare` and :meth:`PerturbationResults.spikes`. Other options
-        are those of ``entrain test``.
+        are those of ``entrain perturb``.
         """
-        aligned = alignment.of(self._ready())
-        arguments.check_period(during, during_s)
-        if during_s is not None:
-            during = (aligned.milliseconds(during_s[0]), aligned.milliseconds(during_s[1]))
-        begin, end = (None, None) if during is None else map(arguments.time_ms, during)
-        driven = None if drive is None else f"{self._neurons('drive', drive[0])}: {drive[1]}"
-        silenced = self._neurons("silence", silence)
-        given = {"ntrials": trials, "silence": silenced, "drive": driven, "cut": cut, "from": begin, "to": end, "no_plot": True}
-        given.update(controls=controls, restore=restore, spikes=spikes)
-        given.update(arguments.changed_inputs(shift, strength, mix))
-        shown = command.run("test", self._ready(), *command.options({**given, **options}))
-        return PerturbationResults(shown[0].file, shown[0].warnings, shown[0].effects, aligned, shown[0].get("sessions", ()))
+        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        given = {"ntrials": trials, "controls": controls, "restore": restore, "spikes": spikes, "no_plot": True, **change, **options}
+        shown, *_ = command.run("perturb", self._ready(), *command.options(arguments.perturbation(given, self.directory), joined=True))
+        return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
     def scan(
         self,

@@ -19,7 +19,7 @@ _WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "re
 _WORDS = ("tiled", "pulses", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
 _RENAMED = {
     "submit": {"as": "send_as", "init": "init_tasks"},
-    "test": {"ntrials": "trials", "from": "during_s", "to": "during_s"},
+    "test": {"ntrials": "trials"},
     "perturb": {"ntrials": "trials", "from": "during_s", "to": "during_s"},
     "train": {"nloops": "loops"},
 }

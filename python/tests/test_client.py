@@ -4,6 +4,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import numpy as np
@@ -98,20 +99,24 @@ class ExperimentTest(unittest.TestCase):
             self.results.plot()
 
     def test_shows_what_silenced_neurons_change(self) -> None:
-        effect = self.net.test(3, silence=np.arange(64) < 32, during=(20, 60))
-        assert isinstance(effect, entrain.PerturbationResults)
+        effect = self.net.perturb(3, silence=np.arange(64) < 32, during_s=(0.02, 0.06))
         self.assertEqual((effect.neurons.tolist(), effect.change_hz.shape), (list(range(32)), (1, 3, 64)))
         np.testing.assert_allclose(effect.change_hz[0, 1, :32], -effect.rates_hz[0, 1, :32], atol=1e-9)
         np.testing.assert_array_equal(effect.change_hz[0, 0], 0)  # before
         self.assertGreater(np.abs(effect.change_hz[0, 1, 32:]).sum(), 0)
         self.assertEqual((effect.other_task.tolist(), effect.position.shape), ([-1], (1, 2, 3)))  # there is one task
 
-    def test_refuses_a_short_mask_and_seconds_in_place_of_ms(self) -> None:
+    def test_refuses_a_short_mask(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "must have an entry for each of the 64 neurons"):
             self.net.perturb(2, silence=[True, False])
-        for begin, end in ((0.1, 0.4), (0, 5)):
-            with self.assertRaisesRegex(entrain.EntrainError, rf"is in ms.*during_s=\({begin}, {end}\)"):
-                self.net.perturb(2, silence=[0], during=(begin, end))
+
+    def test_names_the_one_way_to_perturb(self) -> None:
+        former: Any = {"silence": "10%", "during": (100, 400)}
+        for call in (self.net.perturb, self.net.simulate):
+            with self.assertRaisesRegex(entrain.EntrainError, "during: give during_s"):
+                call(2, **former)
+        with self.assertRaisesRegex(entrain.EntrainError, "use 'entrain perturb'"):
+            self.net.test(2, **former)
 
     def test_changes_nothing_with_a_current_of_zero(self) -> None:
         self.assertEqual(np.abs(self.net.perturb(2, drive=("not excitatory", 0)).change_hz).sum(), 0)

@@ -57,7 +57,7 @@ class PulsesTest(unittest.TestCase):
         network = entrain.Experiment(self.folder / "network")
         network.init(np.array([5 + ramp * (np.arange(12) % 2 == side) for side in (0, 1)]), bin=0.02, inputs="pulses", set="seed = 1")
         network.train(20)
-        effect = network.perturb(10, silence="role != 'hidden'", during=(300, 500))
+        effect = network.perturb(10, silence="role != 'hidden'", during_s=(0.3, 0.5))
         self.assertAlmostEqual(effect.recovery, 1, delta=0.2)
         self.assertEqual(effect.recovery_course[np.searchsorted(effect.times_ms, 400)], 0)
 

@@ -58,7 +58,7 @@ class StoredResultsTest(unittest.TestCase):
             study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
         self.assertEqual(list(effects.folds.fold), [1, 2])
-        np.testing.assert_equal(study.perturb(2, silence=[0, 1], during=(100, "0.3s")).folds.change_hz, effects.folds.change_hz)
+        np.testing.assert_equal(study.perturb(2, silence=[0, 1], during_s=("200ms", "0.4s")).folds.change_hz, effects.folds.change_hz)
         self.assertAlmostEqual(effects.mean.change_hz[0], effects.folds.change_hz.mean())
         self.assertIn("2-fold cross-validation", study.report().read_text(encoding="utf-8"))
         scores, changes = study.plot(effects).axes

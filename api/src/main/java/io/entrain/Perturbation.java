@@ -6,7 +6,6 @@ import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
-import io.entrain.perturbation.TimeOrigin;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Perturbation {
   private final Change change;
-  private @Nullable Double fromMs;
-  private @Nullable Double toMs;
+  private @Nullable String from;
+  private @Nullable String to;
   private int trials = PerturbationOptions.TRIALS;
   private int controls;
   private boolean saveSpikes;
@@ -70,10 +69,16 @@ public final class Perturbation {
     return new Perturbation(new InputChange.Mix(shares));
   }
 
-  /** The change begins and ends at these times, ms after the end of the stimulus. Synapses can be cut only for the whole trial. */
-  public Perturbation during(double beginMs, double endMs) {
-    fromMs = beginMs;
-    toMs = endMs;
+  /**
+   * The change begins and ends at these times, such as {@code 0.2s} after the event that the recorded trials are aligned to, or
+   * {@code go-100ms}. Without recorded trials, 0 is the end of the stimulus. Synapses can be cut only for the whole trial.
+   *
+   * @param begin null: with the trial
+   * @param end null: with the trial
+   */
+  public Perturbation between(@Nullable String begin, @Nullable String end) {
+    from = begin;
+    to = end;
     return this;
   }
 
@@ -109,11 +114,7 @@ public final class Perturbation {
 
   PerturbJob.Request request(Path directory) {
     return new PerturbJob.Request(
-        directory, change, time(fromMs), time(toMs), TimeOrigin.STIMULUS_END, null, trials, controls, restorePoint,
+        directory, change, from, to, null, trials, controls, restorePoint,
         saveSpikes ? SpikeFormat.SONATA : null, recording);
-  }
-
-  private static @Nullable String time(@Nullable Double ms) {
-    return ms == null || ms.isInfinite() ? null : ms + "ms";
   }
 }

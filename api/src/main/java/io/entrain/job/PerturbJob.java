@@ -24,7 +24,6 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.Recovery;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.simulation.Backend;
@@ -47,7 +46,6 @@ public final class PerturbJob {
    *
    * @param from when the change begins, such as {@code 500ms} or {@code cue+200ms}; null: with the trial
    * @param to when it ends; null: with the trial
-   * @param origin what these times and those in the file count from
    * @param file a CSV file with a perturbation in each row
    * @param trials number of pairs of trials of each task
    * @param controls number of random sets of neurons that are perturbed in the same way
@@ -62,7 +60,7 @@ public final class PerturbJob {
       @Nullable Change change,
       @Nullable String from,
       @Nullable String to,
-      TimeOrigin origin,
+     
       @Nullable Path file,
       int trials,
       int controls,
@@ -74,9 +72,9 @@ public final class PerturbJob {
 
     /** A request for the usual trials, whose results are stored in the data directory. */
     public Request(
-        Path directory, @Nullable Change change, @Nullable String from, @Nullable String to, TimeOrigin origin, @Nullable Path file,
+        Path directory, @Nullable Change change, @Nullable String from, @Nullable String to, @Nullable Path file,
         int trials, int controls, @Nullable RestorePoint checkpoint, @Nullable SpikeFormat spikes, @Nullable Path recording) {
-      this(directory, change, from, to, origin, file, trials, controls, checkpoint, spikes, recording, null, null);
+      this(directory, change, from, to, file, trials, controls, checkpoint, spikes, recording, null, null);
     }
   }
 

@@ -9,6 +9,7 @@ import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationFile;
+import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.RecordedTrials;
@@ -42,8 +43,8 @@ public final class RequestedPerturbations {
     Change change = request.change();
     Path file = request.file();
     if (change != null && file == null) {
-      String from = request.origin().translate("`from`", request.from(), recorded);
-      return List.of(PerturbationChoice.of("", change, from, request.origin().translate("`to`", request.to(), recorded), recorded));
+      String from = PerturbationTimes.translate("`from`", request.from(), recorded);
+      return List.of(PerturbationChoice.of("", change, from, PerturbationTimes.translate("`to`", request.to(), recorded), recorded));
     }
     if (change != null || file == null) {
       throw new ConfigException("a perturbation needs either one change or a file with several");
@@ -51,7 +52,7 @@ public final class RequestedPerturbations {
     if (request.from() != null || request.to() != null) {
       throw new ConfigException("`from`, `to`: the file of `perturbations` has columns for them");
     }
-    return PerturbationFile.read(file, recorded, request.origin());
+    return PerturbationFile.read(file, recorded);
   }
 
   private static Stream<String> times(PerturbJob.Request request) {

@@ -149,7 +149,7 @@ class OptionsLearnIT {
     assertThat(
         AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 40, "area", null), context).networks().getFirst().analysis().components())
         .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.8);
-    PerturbationEffect silenced = Entrain.open(directory).perturb(Perturbation.silence("50%").during(200, 500).trials(4));
+    PerturbationEffect silenced = Entrain.open(directory).perturb(Perturbation.silence("50%").between("-300ms", "0ms").trials(4));
     assertThat(silenced.recovery()).as("the inputs restore the condition").isNaN();
     assertThat(silenced.warnings()).extracting(Warning::kind).contains(Warning.Kind.BUILT_IN_RECOVERY);
   }

@@ -22,7 +22,6 @@ import io.entrain.job.sweep.SweepJob;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.provenance.InitSources;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.TestOptions;
@@ -60,10 +59,10 @@ class RequestsTest {
             DIRECTORY, 3, new int[] {0, 4}, new RestorePoint.Loop(19), new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)),
         new CompareJob.Request(DIRECTORY, FILE, 50, 1, null),
         new PerturbJob.Request(
-            DIRECTORY, new Change.Drive("area == \"A\"", 0.2), "cue+200ms", null, TimeOrigin.ALIGNMENT_EVENT, null, 20, 2,
+            DIRECTORY, new Change.Drive("area == \"A\"", 0.2), "cue+200ms", null, null, 20, 2,
             new RestorePoint.Latest(), null, FILE),
         new PerturbJob.Request(
-            DIRECTORY, new InputChange.Shift("go", -200), null, null, TimeOrigin.STIMULUS_END, null, 20, 0, null, SpikeFormat.SONATA, null),
+            DIRECTORY, new InputChange.Shift("go", -200), null, null, null, 20, 0, null, SpikeFormat.SONATA, null),
         new FitJob.Request(
             DIRECTORY, FILE, new FitSpec(2, Inputs.NONE, List.of("go"), List.of("B"), null, true, 12, Long.MAX_VALUE, List.of("K = 1"))),
         new SweepJob.Request(DIRECTORY, List.of(SweptParameter.parse("K = 50, 100", "set")), 10, 4, InitSources.generated(2), false),

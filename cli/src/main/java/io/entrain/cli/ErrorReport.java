@@ -1,5 +1,6 @@
 package io.entrain.cli;
 
+import io.entrain.cli.command.PerturbCommand;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Screen;
 import io.entrain.client.ControlException;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -36,9 +38,17 @@ final class ErrorReport {
   static int usage(ParameterException e) {
     PrintWriter err = e.getCommandLine().getErr();
     err.println("entrain: " + e.getMessage());
+    if (e instanceof UnmatchedArgumentException unknown && e.getCommandLine().getCommandName().equals("test") && perturbs(unknown)) {
+      err.println("entrain: test does not perturb; use 'entrain perturb', whose times count from the alignment event, and need a unit");
+    }
     UnmatchedArgumentException.printSuggestions(e, err);
     err.println("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     return ExitCode.BAD_INPUT;
+  }
+
+  private static boolean perturbs(UnmatchedArgumentException e) {
+    CommandSpec perturb = CommandSpec.forAnnotatedObject(PerturbCommand.class);
+    return e.getUnmatched().stream().anyMatch(word -> perturb.optionsMap().containsKey(word.replaceFirst("=.*", "")));
   }
 
   /** {@code line}: the root command. */

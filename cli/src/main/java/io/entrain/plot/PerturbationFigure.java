@@ -74,30 +74,17 @@ public final class PerturbationFigure {
   }
 
   /**
-   * Draws the figure beside the file with the results, and writes the tables {@code .csv}, {@code -areas.csv} and {@code -neurons.csv}.
-   *
-   * @param doubtful whether recorded trials speak against an effect, which the figure then says
-   * @return the files written
-   * @throws FigureException if this machine cannot draw
-   */
-  public static List<Path> write(PerturbationResults results, Path directory, Format format, boolean doubtful) {
-    PerturbationFigure drawing = new PerturbationFigure(results, directory);
-    List<Path> files = new ArrayList<>(drawing.details(doubtful).write(drawing.base(""), format));
-    files.addAll(PerturbationTables.write(results, directory, drawing.recorded));
-    return files;
-  }
-
-  /**
    * Draws the rate of each group with and without the perturbation, on average over the tasks. Also writes the tables.
    *
-   * @return the files written: this figure, that of the recovery if it is defined, and the tables
+   * @return the files written: this figure, that of the recovery if it is defined, that of each condition, and the tables
    */
-  public static List<Path> writeSummary(PerturbationResults results, Path directory, Format format) {
+  public static List<Path> write(PerturbationResults results, Path directory, Format format, boolean doubtful) {
     PerturbationFigure drawing = new PerturbationFigure(results, directory);
     List<Path> files = new ArrayList<>(drawing.summary().write(drawing.base("-effects"), format));
     if (results.recovery().isDefined()) {
       files.addAll(drawing.recovery().write(drawing.base("-recovery"), format));
     }
+    files.addAll(drawing.details(doubtful).write(drawing.base(""), format));
     files.addAll(PerturbationTables.write(results, directory, drawing.recorded));
     return files;
   }

@@ -78,7 +78,7 @@ class KeptFilesIT {
       new Request("figures", "plot @net --format png"),
       new Request("analysis", "analyse @fit @net -n 2 -t 1 --format svg"),
       new Request("drawn", "perturb @fit -n 2 -t 1 --format svg --silence 50% --from 0.1s --to 0.2s"),
-      new Request("drawn", "test @net -n 2 -t 1 --format svg --silence 50%"));
+      new Request("drawn", "perturb @net -n 2 -t 1 --format svg --silence 50%"));
 
   @TempDir
   static Path start;

@@ -62,9 +62,9 @@ class NewConditionsIT {
 
   @Test
   void shouldPredictTrialsWithALaterEvent() throws IOException {
-    CommandRun test = CommandRun.of("test", network, "--shift", "go: 150ms", "-n", 30, "--spikes", "all");
+    CommandRun test = CommandRun.of("perturb", network, "--shift", "go: 150ms", "-n", 30, "--spikes", "all");
     assertThat(test.code()).as(test.err()).isZero();
-    assertThat(test.out()).startsWith("shift go: 150 ms: other inputs, 30 pairs of trials")
+    assertThat(test.out()).startsWith("shift go: 150 ms, ").contains(": other inputs, 30 pairs of trials")
         .contains(Path.of("perturbations", "shift-go-150-ms", "spikes.h5").toString());
     JsonNode late = compare("late.h5", "shift-go-150-ms");
     JsonNode learned = compare("learned.h5", "shift-go-150-ms");
@@ -83,10 +83,10 @@ class NewConditionsIT {
   @Test
   void shouldPredictAConditionBetweenTwoOthers() throws IOException {
     Path several = Files.writeString(folder.resolve("several.csv"), "name,mix,strength\nhalf way,,go: 50%\n,\"1: 50%, right: 50%\",\n");
-    CommandRun wrong = CommandRun.of("test", network, "--perturbations", several);
+    CommandRun wrong = CommandRun.of("perturb", network, "--perturbations", several);
     assertThat(wrong.err()).contains("perturbation 1: name half way: is used for files");
     Files.writeString(several, "name,mix,strength\nweak,,go: 50%\nbetween,\"1: 50%, right: 50%\",\n");
-    CommandRun test = CommandRun.of("test", network, "--perturbations", several, "-n", 4, "--spikes", "all", "--no-plot");
+    CommandRun test = CommandRun.of("perturb", network, "--perturbations", several, "-n", 4, "--spikes", "all", "--no-plot");
     assertThat(test.code()).as(test.err()).isZero();
     CommandRun run = CommandRun.of("compare", network, folder.resolve("learned.h5"), "--perturbation", "between");
     assertThat(run.out()).contains("mix 1: 50%, right: 50%: compared from -0.1 s after cue on", "LEARNED RESPONSES, CHANGED ALIKE");
@@ -94,7 +94,7 @@ class NewConditionsIT {
 
   @Test
   void shouldSayWhichPerturbationsCanBeCompared() {
-    CommandRun.of("test", network, "--strength", "go: 0%", "-n", 2, "--no-plot");
+    CommandRun.of("perturb", network, "--strength", "go: 0%", "-n", 2, "--no-plot");
     CommandRun run = CommandRun.of("compare", network, folder.resolve("late.h5"), "--perturbation", "shift");
     assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(run.err()).contains("there is no such file; tested were ", "strength-go-0-percent");

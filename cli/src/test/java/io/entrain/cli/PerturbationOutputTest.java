@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Perturbs a tiny network with two tasks. */
 class PerturbationOutputTest {
@@ -35,10 +36,10 @@ class PerturbationOutputTest {
   void shouldPrintAndDrawTheEffectAndKeepTheResultsOfTheTest() throws IOException {
     Path test = Files.writeString(data.resolve("test.h5"), "results of an earlier test");
     CommandRun run =
-        CommandRun.of("test", data, "--silence", "25%", "--from", "20ms", "--to", 60, "--controls", 2, "-n", 4, "--format", "svg");
+        CommandRun.of("perturb", data, "--silence", "25%", "--from", "20ms", "--to", "60ms", "--controls", 2, "-n", 4, "--format", "svg");
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.out())
-        .startsWith("silence 25% from 20 ms to 60 ms: 16 neurons (mean rate ")
+        .startsWith("silence 25%, 0.02 to 0.06 s after the stimulus: 16 neurons (mean rate ")
         .contains("TASK #1   CHANGE OF RATE (48 NEURONS)", "TASK #2")
         .containsPattern("before    \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
         .containsPattern("during  .*\nafter  ")
@@ -74,31 +75,41 @@ class PerturbationOutputTest {
   @Test
   void shouldTestSeveralFromAFileAndPrintJson() throws IOException {
     Path several = Files.writeString(shared.resolve("several.csv"), "name,silence,cut\nhalf,50%,\nuncoupled,,from.neuron > 0\n");
-    CommandRun run = CommandRun.of("test", data, "--perturbations", several, "-n", 2, "--no-plot", "--output", "json");
+    CommandRun run = CommandRun.of("perturb", data, "--perturbations", several, "-n", 2, "--no-plot", "--output", "json");
     assertThat(run.code()).as(run.err()).isZero();
     JsonNode last = new ObjectMapper().readTree(run.out().lines().toList().getLast());
-    assertThat(run.out().lines()).hasSize(4);
+    assertThat(run.out().lines()).hasSize(2);
     assertThat(last.path("perturbation").asText()).isEqualTo("cut from.neuron > 0");
-    assertThat(Path.of(last.path("file").asText())).isEqualTo(data.resolve("perturbations/uncoupled.h5")).isNotEmptyFile();
+    assertThat(Path.of(last.at("/files/0").asText())).isEqualTo(data.resolve("perturbations/uncoupled.h5")).isNotEmptyFile();
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "--from 20 | --from, --to, --controls: need --silence, --drive, --cut or --perturbations",
+        "--silence 10% --from 20 | --from 20: needs a unit",
+        "--silence 10% --seed 2 | --seed 2: needs --save-in",
         "--silence 10% --drive 10%:1 | --mix, --perturbations: only one can be given; the file can contain several",
         "--silence 10% -n 1 | trials = 1: a perturbation needs at least 2, for the standard errors",
-        "--silence 10% --spikes 1:4 | --neurons: cannot be combined with a perturbation, whose results contain all neurons",
+        "--silence 10% --spikes 1:4 | --spikes 1:4: must be all, because the results of a perturbation contain all neurons",
         "--shift cue:20ms --from 10ms | --from, --to: cannot be combined with --shift, which says itself when inputs change",
         "--strength cue:0% | --strength: the network has no feed-forward neurons, which tell it of events and tasks",
         "--mix 1:50%,2:50% --controls 2 | --controls: these are sets of neurons, and --mix changes the inputs of the network"
       })
   void shouldRefuseWhatMakesNoSense(String options, String message) {
-    Object[] words = ("test " + data + " " + options).split(" ");
+    Object[] words = ("perturb " + data + " " + options).split(" ");
     CommandRun run = CommandRun.of(words);
     assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(run.err()).contains(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--silence=10%", "--perturbations=scan.csv", "--from=20ms"})
+  void shouldNameTheCommandThatPerturbs(String option) {
+    CommandRun run = CommandRun.of("test", data, option);
+    assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(run.err()).contains("use 'entrain perturb'");
+    assertThat(CommandRun.of("test", data, "--trails=2").err()).doesNotContain("perturb");
   }
 
   @Test

@@ -149,7 +149,7 @@ class ProvenanceIT {
     int newest = digests(network).size();
     assertThat(selected).isLessThan(newest);
     assertThat(json("test", network, "--no-plot").path("checkpoint_loop").asInt()).isEqualTo(selected);
-    assertThat(json("test", network, "--silence", "10%", "-n", 2, "--no-plot").path("checkpoint_loop").asInt()).isEqualTo(selected);
+    assertThat(json("perturb", network, "--silence", "10%", "-n", 2, "--no-plot").path("checkpoint_loop").asInt()).isEqualTo(selected);
     assertThat(json("analyse", network, "-n", 2).path("checkpoint_loop").asInt()).isEqualTo(selected);
     Entrain opened = Entrain.open(network);
     assertThat(opened.weights().loop()).isEqualTo(selected);
@@ -162,7 +162,7 @@ class ProvenanceIT {
   void shouldJudgeAPerturbationInJavaAsOnTheCommandLine() throws IOException {
     EffectVerdict effect = Entrain.open(network).perturb(Perturbation.silence("10%").trials(2)).verdicts().getFirst();
     assertThat(effect.reason()).isEqualTo(Reason.NO_TRIALS);
-    assertThat(json("test", network, "--silence", "10%", "-n", 2, "--no-plot").at("/effects/0")).hasToString(Json.of(effect).toString());
+    assertThat(json("perturb", network, "--silence", "10%", "-n", 2, "--no-plot").at("/effects/0")).hasToString(Json.of(effect).toString());
   }
 
   @Test

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 public sealed interface InputChange extends Change {
   /** An event at another time. What follows it moves with it. */
   record Shift(String event, double laterMs) implements InputChange {
+    /** Smaller numbers without a unit are more likely to be seconds than ms. */
+    private static final double MIN_BARE_MS = 10;
+
     public Shift {
       if (!Double.isFinite(laterMs) || laterMs == 0) {
         throw new ConfigException("--shift " + event + ": " + laterMs + " ms: the event must come earlier or later");
@@ -23,7 +26,7 @@ public sealed interface InputChange extends Change {
     /** Reads {@code EVENT: TIME}; an earlier time is negative. */
     public static Shift parse(String text) {
       Pair pair = Pair.of("--shift", text, "an event and how much later it comes, such as 'go: 300ms' or 'go: -200ms'");
-      TimeOrigin.STIMULUS_END.requireUnit("--shift " + pair.name() + ":", pair.value());
+      PerturbationTimes.requireUnit("--shift " + pair.name() + ":", pair.value(), MIN_BARE_MS);
       try {
         Quantity time = Expression.evaluate(pair.value(), _ -> null);
         if (time.halfPowers() == Quantity.TIME || time.halfPowers() == Quantity.NUMBER) {

@@ -24,14 +24,14 @@ public final class PerturbationFile {
    * @param trials the trials that the network has learned, whose events times may name; empty if nothing is known of them
    * @throws ConfigException if a row is not a perturbation; the message begins with its number
    */
-  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, TimeOrigin origin) {
+  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials) {
     AttributeTable table = AttributeCsv.read(file);
     // A time may have a decimal comma, but 9,10 are two neurons.
     AttributeTable changes = AttributeCsv.readTexts(file);
     List<PerturbationChoice> choices = new ArrayList<>();
     for (int row = 0; row < table.rows(); row++) {
       try {
-        choices.add(choice(table, changes, row, trials, origin));
+        choices.add(choice(table, changes, row, trials));
       } catch (ConfigException e) {
         throw new ConfigException(file + ", perturbation " + (row + 1) + ": " + e.getMessage(), e);
       }
@@ -64,7 +64,7 @@ public final class PerturbationFile {
   }
 
   private static PerturbationChoice choice(
-      AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials, TimeOrigin origin) {
+      AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
     if (given.size() != 1) {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
@@ -76,7 +76,7 @@ public final class PerturbationFile {
     String from = table.textOr("from", row, "");
     String to = table.textOr("to", row, "");
     return PerturbationChoice.of(
-        table.textOr("name", row, ""), change, origin.translate("from", from.isEmpty() ? null : from, trials),
-        origin.translate("to", to.isEmpty() ? null : to, trials), "", trials);
+        table.textOr("name", row, ""), change, PerturbationTimes.translate("from", from.isEmpty() ? null : from, trials),
+        PerturbationTimes.translate("to", to.isEmpty() ? null : to, trials), "", trials);
   }
 }

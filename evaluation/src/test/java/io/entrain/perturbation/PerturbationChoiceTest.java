@@ -109,8 +109,8 @@ class PerturbationChoiceTest {
   void shouldReadSeveralFromATable() throws IOException {
     Path file = Files.writeString(
         folder.resolve("several.csv"),
-        "name,silence,drive,cut,from,to\nhalf,50%,,,100 ms,0.2 s\n,,neuron < 9: 0.5,,,\n,,,from.neuron == 1,,\n");
-    assertThat(PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).containsExactly(
+        "name,silence,drive,cut,from,to\nhalf,50%,,,-400 ms,-0.3 s\n,,neuron < 9: 0.5,,,\n,,,from.neuron == 1,,\n");
+    assertThat(PerturbationFile.read(file, TRIALS)).containsExactly(
         new PerturbationChoice("half", new Change.Silence("50%"), 100.0, 200.0),
         new PerturbationChoice("", new Change.Drive("neuron < 9", 0.5), null, null),
         new PerturbationChoice("", new Change.Cut("from.neuron == 1"), null, null));
@@ -118,18 +118,18 @@ class PerturbationChoiceTest {
 
   @Test
   void shouldNotTakeTwoNeuronsForADecimalNumber() throws IOException {
-    Path file = Files.writeString(folder.resolve("several.csv"), "silence;from\n9,10;100,5\n");
-    assertThat(PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END))
-        .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 100.5, null));
+    Path file = Files.writeString(folder.resolve("several.csv"), "silence;from\n9,10;0,0\n");
+    assertThat(PerturbationFile.read(file, TRIALS))
+        .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 500.0, null));
   }
 
   @Test
   void shouldAcceptOtherColumnsOnlyIfTheyCannotBeTheTimes() throws IOException {
     Path misnamed = Files.writeString(folder.resolve("misnamed.csv"), "silence,start,to\n50%,100ms,200ms\n");
-    assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS, TimeOrigin.STIMULUS_END))
+    assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS))
         .hasMessageContaining("the column start is not read");
     for (String text : List.of("silence,from,to,comment\n50%,,,all\n", ",Silence\n0,50%\n")) {
-      assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS, TimeOrigin.STIMULUS_END))
+      assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS))
           .containsExactly(new PerturbationChoice("", new Change.Silence("50%"), null, null));
     }
   }
@@ -137,7 +137,7 @@ class PerturbationChoiceTest {
   @Test
   void shouldNameTheRowThatIsWrong() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence,cut\n50%,\n10%,from.neuron == 1\n");
-    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, TimeOrigin.STIMULUS_END)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS)).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith(
             "several.csv, perturbation 2: must have a value in exactly one of the columns "
                 + "silence, drive, cut, shift, strength, mix");
@@ -146,22 +146,21 @@ class PerturbationChoiceTest {
   @ParameterizedTest
   @CsvSource({"0.2s, 700", "-100 ms, 400", "+0.1s, 600", "0, 500", "go_cue-100ms, 1400"})
   void shouldCountFromTheAlignmentEvent(String time, double afterStimulusMs) {
-    String translated = TimeOrigin.ALIGNMENT_EVENT.translate("--from", time, TRIALS);
+    String translated = PerturbationTimes.translate("--from", time, TRIALS);
     assertThat(PerturbationChoice.of("", new Change.Silence("10%"), translated, null, TRIALS).fromMs()).isEqualTo(afterStimulusMs);
   }
 
   @Test
   void shouldAskForTheUnitOfANumberThatLooksLikeSeconds() {
-    assertThatThrownBy(() -> TimeOrigin.STIMULUS_END.translate("--to", "0.6", TRIALS)).hasMessageStartingWith("--to 0.6: needs a unit");
     assertThatThrownBy(() -> Change.parse("shift", "go: -0.3")).hasMessage("--shift go: -0.3: needs a unit, such as -0.3ms or -0.3s");
-    assertThat(TimeOrigin.STIMULUS_END.translate("--to", "600", TRIALS)).isEqualTo("600");
+    assertThat(Change.parse("shift", "go: 600")).isEqualTo(new InputChange.Shift("go", 600));
   }
 
   @Test
   void shouldAskForTheUnitOfATimeFromTheAlignmentEvent() {
-    assertThatThrownBy(() -> TimeOrigin.ALIGNMENT_EVENT.translate("--from", "0.2", Optional.empty())).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> PerturbationTimes.translate("--from", "0.2", Optional.empty())).isInstanceOf(ConfigException.class)
         .hasMessage("--from 0.2: needs a unit, such as 0.2ms or 0.2s");
-    assertThatThrownBy(() -> TimeOrigin.ALIGNMENT_EVENT.translate("--from", "tone+0.2", TRIALS)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> PerturbationTimes.translate("--from", "tone+0.2", TRIALS)).isInstanceOf(ConfigException.class)
         .hasMessageContaining("needs a unit");
   }
 }

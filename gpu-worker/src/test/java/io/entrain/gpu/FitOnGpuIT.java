@@ -21,7 +21,6 @@ import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitJob;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.ptx.PtxDriver;
 import io.entrain.ptx.Work;
 import io.entrain.simulation.Backend;
@@ -99,7 +98,7 @@ class FitOnGpuIT {
   }
 
   private static PerturbJob.Request silence(Path network) {
-    return new PerturbJob.Request(network, new Change.Silence("50%"), null, null, TimeOrigin.ALIGNMENT_EVENT, null, 2, 0, null, null, null);
+    return new PerturbJob.Request(network, new Change.Silence("50%"), null, null, null, 2, 0, null, null, null);
   }
 
   private static byte[] perturbed(Path network, JobContext context) throws IOException {

@@ -62,6 +62,9 @@ public final class PerturbFoldsJob {
 
   private static Result run(PerturbJob.Request request, Reporter reporter) {
     Path directory = request.directory();
+    if (request.folder() != null) {
+      throw new ConfigException("`save_in`: applies to one network; name one of the fits in " + directory);
+    }
     List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
@@ -132,7 +135,7 @@ public final class PerturbFoldsJob {
 
   private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
     return new PerturbJob.Request(
-        directory, request.change(), request.from(), request.to(), request.origin(), request.file(), request.trials(), request.controls(),
+        directory, request.change(), request.from(), request.to(), request.file(), request.trials(), request.controls(),
         request.checkpoint(), request.spikes(), request.recording());
   }
 }

@@ -23,7 +23,6 @@ import io.entrain.job.JoiningProcess;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.perturbation.PerturbationChoice;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.table.FoldTables;
 import io.entrain.training.FewTrials;
 import io.entrain.verdict.FoldEffects;
@@ -164,7 +163,7 @@ class CrossValidationJobIT {
   private static PerturbFoldsJob.Result perturb(Path directory) {
     PerturbationChoice.Change change = new PerturbationChoice.Change.Silence("1:5");
     return PerturbFoldsJob.run(
-        new PerturbJob.Request(directory, change, null, null, TimeOrigin.ALIGNMENT_EVENT, null, 10, 0, null, null, null),
+        new PerturbJob.Request(directory, change, null, null, null, 10, 0, null, null, null),
         JobContext.local(2, JobListener.NONE));
   }
 

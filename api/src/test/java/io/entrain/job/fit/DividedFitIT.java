@@ -19,7 +19,6 @@ import io.entrain.job.SecondProcess;
 import io.entrain.job.SyntheticSessions;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.parallel.ProgressListener;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.training.RemoteTrials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +127,7 @@ class DividedFitIT {
   void shouldPerturbAsInOneProcess() throws IOException {
     Path changes = Files.writeString(folder.resolve("changes.csv"), "silence,drive,cut\n25%,,\n,1:5: 0.3,\n,,from.neuron < 15\n");
     PerturbJob.Request request = new PerturbJob.Request(
-        folder.resolve("local"), null, null, null, TimeOrigin.ALIGNMENT_EVENT, changes, 6, 0, null, SpikeFormat.SONATA, null);
+        folder.resolve("local"), null, null, null, changes, 6, 0, null, SpikeFormat.SONATA, null);
     Map<Path, byte[]> expected = new HashMap<>();
     for (Path file : PerturbJob.run(request, ALONE).effects().stream().flatMap(effect -> effect.files().stream()).toList()) {
       expected.put(file, Files.readAllBytes(file));

@@ -87,7 +87,7 @@ class ParadoxicalLightIT {
 
   /** The verdicts on the interneurons, if they are driven, and on the others. */
   private List<EffectVerdict> verdicts(Perturbation perturbation) {
-    return Entrain.open(network()).perturb(perturbation.during(100, 400).trials(20)).verdicts();
+    return Entrain.open(network()).perturb(perturbation.between("100ms", "400ms").trials(20)).verdicts();
   }
 
   private List<EffectVerdict> drive(double current) {

@@ -24,7 +24,6 @@ import io.entrain.job.SyntheticSessions;
 import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
@@ -93,7 +92,7 @@ class PooledFitIT {
   }
 
   private PerturbJob.Request request(@Nullable Change change, @Nullable String from, @Nullable Path table) {
-    return new PerturbJob.Request(folder.resolve("network"), change, from, null, TimeOrigin.ALIGNMENT_EVENT, table, 2, 0, null, null, null);
+    return new PerturbJob.Request(folder.resolve("network"), change, from, null, table, 2, 0, null, null, null);
   }
 
   private String withGo(String name, double goS) {
@@ -111,7 +110,7 @@ class PooledFitIT {
     Path table = data.table("sessions", "source,trials,area", List.of("a/spikes.csv,a/trials.csv,A", "b/spikes.csv,b/trials.csv,B"));
     ConversionResult study = Entrain.convertSessions(table, folder.resolve("study.h5"), ConvertOptions.defaults().folds(3));
     assertThat(fit("network", study, 10, 2).singleTrials().orElseThrow().isDetermined()).isTrue();
-    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").during(100, 300));
+    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3").between("100ms", "300ms"));
     List<EffectVerdict> effects = effect.verdicts();
     assertThat(effects).extracting(EffectVerdict::reason).containsExactly(Reason.NO_TRIALS, Reason.NOT_RECORDED_TOGETHER);
     assertThat(effects.getFirst().changeHz()).isLessThan(-1);
@@ -154,7 +153,7 @@ class PooledFitIT {
     assertThat(fit("network", study, 30, 2).results().stimulationScores()).singleElement()
         .satisfies(score -> assertThat(score.explained()).as(score.text()).isGreaterThan(0.85));
     List<SessionEffect> effects =
-        Entrain.open(folder.resolve("network")).perturb(Perturbation.drive("7:9", 0.8).during(280, 480)).sessions();
+        Entrain.open(folder.resolve("network")).perturb(Perturbation.drive("7:9", 0.8).between("280ms", "480ms")).sessions();
     assertThat(effects).extracting(row -> row.session() + " " + row.effect().group() + " " + row.effect().learned())
         .containsExactly("b driven true", "a others false", "b others true", "c others false");
     assertThat(effects.get(2).effect().changeHz()).isLessThan(-6);
@@ -169,7 +168,7 @@ class PooledFitIT {
         ConvertOptions.defaults().folds(4).stimulations(stimulations), silenced("a", 8, "off", "on"), silenced("dark", 20, "off"),
         silenced("b", 12, "off", "on"));
     fit("network", study, 30, 2);
-    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3,7:9,13:15").during(200, 400));
+    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3,7:9,13:15").between("200ms", "400ms"));
     List<EffectVerdict> sessions = effect.sessions().stream().map(SessionEffect::effect).toList();
     assertThat(sessions).extracting(EffectVerdict::reason).containsExactly(Reason.CONFIRMED, Reason.NO_TRIALS, Reason.CONFIRMED);
     EffectVerdict pooled = effect.verdicts().getFirst();

@@ -94,7 +94,7 @@ class PulseFitIT {
   }
 
   private static PerturbationEffect silence(Path directory, String neurons) {
-    return Entrain.open(directory).perturb(Perturbation.silence(neurons).during(350, 850).trials(20));
+    return Entrain.open(directory).perturb(Perturbation.silence(neurons).between("150ms", "650ms").trials(20));
   }
 
   @Test
@@ -116,7 +116,7 @@ class PulseFitIT {
 
   @Test
   void shouldWarnOfASilenceThatTheSynapsesCanBridge() {
-    PerturbationEffect brief = Entrain.open(network).perturb(Perturbation.silence("neuron > 0").during(500, 550).trials(8));
+    PerturbationEffect brief = Entrain.open(network).perturb(Perturbation.silence("neuron > 0").between("300ms", "350ms").trials(8));
     assertThat(brief.warnings()).filteredOn(warning -> warning.kind() == Warning.Kind.DOUBTED_RECOVERY).extracting(Warning::message)
         .anyMatch(message -> message.contains("through these 50 ms without any spikes"));
     assertThat(silence(network, "role != 'hidden'").warnings()).extracting(Warning::kind).doesNotContain(Warning.Kind.DOUBTED_RECOVERY);
@@ -124,11 +124,11 @@ class PulseFitIT {
 
   @Test
   void shouldRepeatTheRecoveryForRandomNeuronsOnlyIfAShareIsPerturbed() {
-    PerturbationEffect few = Entrain.open(network).perturb(Perturbation.silence("5%").during(350, 850).trials(10));
+    PerturbationEffect few = Entrain.open(network).perturb(Perturbation.silence("5%").between("150ms", "650ms").trials(10));
     assertThat(few.recoveryDraws()).hasSize(8).doesNotHaveDuplicates().allMatch(recovery -> Math.abs(recovery - 1) < 0.3);
     assertThat(few.recovery()).isCloseTo(few.recoveryDraws().stream().mapToDouble(each -> each).sum() / 8, within(1e-9));
     assertThat(few.timeJump()).isEmpty();
-    assertThat(Entrain.open(network).perturb(Perturbation.silence("1:10").during(350, 850).trials(4)).recoveryDraws()).isEmpty();
+    assertThat(Entrain.open(network).perturb(Perturbation.silence("1:10").between("150ms", "650ms").trials(4)).recoveryDraws()).isEmpty();
   }
 
   @Test
@@ -149,7 +149,7 @@ class PulseFitIT {
 
   @Test
   void shouldClaimNoMemoryIfTheCueFollowsThePerturbation() {
-    assertClaimsNoMemory(Entrain.open(network).perturb(Perturbation.silence("neuron > 0").during(0, 20).trials(4)));
+    assertClaimsNoMemory(Entrain.open(network).perturb(Perturbation.silence("neuron > 0").between("-200ms", "-180ms").trials(4)));
   }
 
   private static void assertClaimsNoMemory(PerturbationEffect effect) {
@@ -234,7 +234,7 @@ class PulseFitIT {
   @Test
   void shouldNotSelectHiddenNeuronsByAColumnThatTheyLack() {
     for (String filter : List.of("id != 100", "!(id == 100)", "!(id == 100 && area == 'A') && id > 0")) {
-      assertThat(Entrain.open(network).perturb(Perturbation.silence(filter).during(350, 850).trials(2)).neurons()).as(filter)
+      assertThat(Entrain.open(network).perturb(Perturbation.silence(filter).between("150ms", "650ms").trials(2)).neurons()).as(filter)
           .hasSize(MemoryRecording.UNITS - 1);
     }
     assertThatThrownBy(() -> silence(network, "id < 0")).hasMessageContainingAll("selects no neuron", "role == 'hidden'");
@@ -249,7 +249,7 @@ class PulseFitIT {
 
   @Test
   void shouldGiveHiddenNeuronsTheirOwnGroupAndRole() {
-    PerturbationEffect driven = Entrain.open(network).perturb(Perturbation.drive("area == 'A'", 0.3).during(350, 850).trials(4));
+    PerturbationEffect driven = Entrain.open(network).perturb(Perturbation.drive("area == 'A'", 0.3).between("150ms", "650ms").trials(4));
     assertThat(driven.verdicts()).extracting(EffectVerdict::group, EffectVerdict::neurons)
         .containsExactly(tuple("driven", 12), tuple("B", 6), tuple("driven hidden", 128));
 

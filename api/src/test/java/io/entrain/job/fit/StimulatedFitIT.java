@@ -66,7 +66,7 @@ class StimulatedFitIT {
   }
 
   private static PerturbationEffect drive(Path directory, String neurons) {
-    return Entrain.open(directory).perturb(Perturbation.drive(neurons, 0.8).during(200, 500).trials(20));
+    return Entrain.open(directory).perturb(Perturbation.drive(neurons, 0.8).between("200ms", "500ms").trials(20));
   }
 
   private static EffectVerdict on(String area, PerturbationEffect effect) {

@@ -60,7 +60,7 @@ public final class CompareCommand extends BaseCommand {
       names = "--perturbation",
       paramLabel = "NAME",
       description = "Compare with the trials of a perturbation, such as shift-go-300-ms: the name of its files, which "
-          + "'entrain test DIR --shift ... --spikes all' prints.")
+          + "'entrain perturb DIR --shift ... --spikes all' prints.")
   private @Nullable String perturbation;
 
   @Option(

@@ -15,7 +15,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.job.PerturbJob;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.perturbation.PerturbationOptions;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -85,6 +84,17 @@ public final class PerturbCommand extends BaseCommand {
   @Option(names = "--spikes", paramLabel = "all", description = "Keep the spikes of all neurons in the perturbed trials.")
   private @Nullable String spikes;
 
+  @Option(
+      names = "--spikes-format", paramLabel = "F", defaultValue = TestCommand.DEFAULT_SPIKES_FORMAT,
+      description = "Format of their file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
+  private String spikesFormat;
+
+  @Option(names = "--seed", paramLabel = "N", description = "With --save-in: simulate other trials, with this seed for their noise.")
+  private @Nullable Long seed;
+
+  @Option(names = "--save-in", paramLabel = "FOLDER", description = "Write the results there, without figures, and keep those of DIR.")
+  private @Nullable Path folder;
+
   @Option(names = "--no-plot", description = "Draw no figure, and write no tables of single neurons.")
   private boolean noPlot;
 
@@ -97,19 +107,25 @@ public final class PerturbCommand extends BaseCommand {
     if (spikes != null && !spikes.equals("all")) {
       throw new ConfigException("--spikes " + spikes + ": must be all, because the results of a perturbation contain all neurons");
     }
+    if (seed != null && folder == null) {
+      throw new ConfigException("--seed " + seed + ": needs --save-in, because all stored perturbations have the same trials");
+    }
     PerturbJob.Request request = new PerturbJob.Request(
         directory, PerturbationOutput.change(perturbation.changes(), perturbation.file),
-        from, to, TimeOrigin.ALIGNMENT_EVENT, perturbation.file, trials,
-        perturbation.controls, OptionConverters.Checkpoint.point(restore), spikes == null ? null : SpikeFormat.SONATA,
-        perturbation.recording);
+        from, to, perturbation.file, trials,
+        perturbation.controls, OptionConverters.Checkpoint.point(restore), spikes == null ? null : SpikeFormat.parse(spikesFormat),
+        perturbation.recording, seed, folder);
     if (submission.given(spec())) {
+      if (folder != null || !spikesFormat.equals(TestCommand.DEFAULT_SPIKES_FORMAT)) {
+        throw new ConfigException("--save-in, --spikes-format: apply only on this machine");
+      }
       Job job = new Job.Perturb(
           perturbation.changes(), Objects.toString(perturbation.file, null), from, to, trials, perturbation.controls, restore,
           Objects.toString(perturbation.recording, null), noPlot, figures.name(), spikes);
       return submission.submit(this, directory, job, outputFormat.json());
     }
     VerdictOutput
-        .run(request, outputFormat.screen(this), noPlot ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
+        .run(request, outputFormat.screen(this), noPlot || folder != null ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
     return ExitCode.OK;
   }
 }

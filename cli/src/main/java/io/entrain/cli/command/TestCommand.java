@@ -5,20 +5,15 @@ import io.entrain.cli.cluster.SubmitOptions;
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.GpuOption;
 import io.entrain.cli.option.OptionConverters;
-import io.entrain.cli.option.PerturbationArguments;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.JobConsole;
-import io.entrain.cli.output.PerturbationOutput;
 import io.entrain.cli.output.Screen;
 import io.entrain.cli.output.TestOutput;
 import io.entrain.cluster.run.Job;
 import io.entrain.config.ConfigException;
-import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
 import io.entrain.metrics.SpikeFormat;
-import io.entrain.perturbation.PerturbationOptions;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.plot.Format;
 import io.entrain.training.TestOptions;
 import java.nio.file.Path;
@@ -33,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "test",
     description = "Simulate trials of a trained network with frozen weights, and draw figures.",
-    footer = {"  entrain test my-data -n 100 -i 1:16", "  entrain test my-data --silence 10%% --from 500ms --to 900ms --controls 20"})
+    footer = {"  entrain test my-data -n 100 -i 1:16"})
 public final class TestCommand extends BaseCommand {
   static final String DEFAULT_SPIKES_FORMAT = "sonata";
 
@@ -45,8 +40,6 @@ public final class TestCommand extends BaseCommand {
   private SharedOptions.Figures figures;
   @Mixin
   private SharedOptions.Output outputFormat;
-  @Mixin
-  private PerturbationArguments perturbation;
 
   @ArgGroup(validate = false, heading = SubmitOptions.HEADING)
   private SubmitOptions submission = new SubmitOptions();
@@ -58,7 +51,7 @@ public final class TestCommand extends BaseCommand {
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Number of trials of each condition (default: 1; 20 pairs of trials for a perturbation).")
+      description = "Number of trials of each condition (default: 1).")
   private @Nullable Integer trials;
 
   @Option(
@@ -92,15 +85,6 @@ public final class TestCommand extends BaseCommand {
       description = "Format of this file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   private String spikesFormat;
 
-  @Option(
-      names = "--from",
-      paramLabel = "T",
-      description = "Begin to silence or drive at this time after the end of the stimulus, such as 500ms, or at a time from an event of "
-          + "the recorded trials, such as cue+200ms (default: with the trial).")
-  private @Nullable String from;
-
-  @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
-  private @Nullable String to;
 
   @Option(
       names = "--seed", paramLabel = "N",
@@ -128,15 +112,6 @@ public final class TestCommand extends BaseCommand {
     if ((seed != null || folder != null) && submitted) {
       throw new ConfigException((seed != null ? "--seed" : "--save-in") + ": applies only to a test on this machine");
     }
-    if (perturbation.given()) {
-      if (submitted) {
-        throw new ConfigException("--submit: submit a perturbation with 'entrain perturb', whose times count from the alignment event");
-      }
-      return perturb(screen);
-    }
-    if (from != null || to != null || perturbation.controls > 0 || perturbation.recording != null) {
-      throw new ConfigException("--recording, --from, --to, --controls: need --silence, --drive, --cut or --perturbations");
-    }
     TestJob.Request request = new TestJob.Request(
         directory, trials == null ? TestJob.DEFAULT_TRIALS : trials, OptionConverters.Neurons.indices(neurons), checkpoint,
         spikes == null ? null : new TestOptions.SpikeOutput(OptionConverters.Neurons.indices(spikes), spikeFormat), seed,
@@ -146,27 +121,6 @@ public final class TestCommand extends BaseCommand {
       return submission.submit(this, directory, job, outputFormat.json());
     }
     TestOutput.run(request, screen, noPlot || folder != null ? null : format, JobConsole.Contexts.local(threads.given(), gpu.count()));
-    return ExitCode.OK;
-  }
-
-  private int perturb(Screen screen) {
-    if (neurons != null || spikes != null && OptionConverters.Neurons.indices(spikes) != null) {
-      throw new ConfigException(
-          "--neurons: cannot be combined with a perturbation, whose results contain all neurons; --spikes must be all");
-    }
-    if (seed != null && folder == null) {
-      throw new ConfigException("--seed " + seed + ": needs --save-in with a perturbation, because all stored ones have the same trials");
-    }
-    PerturbJob.Request request = new PerturbJob.Request(
-        directory, PerturbationOutput.change(perturbation.changes(), perturbation.file),
-        from, to, TimeOrigin.STIMULUS_END, perturbation.file,
-        trials == null ? PerturbationOptions.TRIALS : trials, perturbation.controls, OptionConverters.Checkpoint.point(restore),
-        spikes == null ? null : SpikeFormat.parse(spikesFormat), perturbation.recording, seed, folder);
-    Format format = noPlot || folder != null ? null : Format.parse(figures.name());
-    try (PerturbationOutput console = new PerturbationOutput(screen, directory, format)) {
-      PerturbJob.run(request, console.context(threads.given(), gpu.count(), 1));
-      console.printLegend();
-    }
     return ExitCode.OK;
   }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code perturb} and {@code test} that say what is changed. Each of them has its own options for times. */
+/** The options of {@code perturb} that say what is changed. */
 public final class PerturbationArguments {
   @Option(
       names = "--silence",

@@ -6,9 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.files.SafeText;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
-import io.entrain.job.Warning;
 import io.entrain.metrics.TestResults;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
@@ -20,15 +18,11 @@ import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins.Period;
-import io.entrain.plot.Format;
-import io.entrain.plot.PerturbationFigure;
 import io.entrain.recording.RecordedTrials;
-import io.entrain.verdict.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,8 +32,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the effects of perturbations, and draws them. */
-public final class PerturbationOutput extends JobConsole {
+/** Prints what a perturbation changes in each condition. */
+public final class PerturbationOutput {
   private static final int MAX_NAMES = 8;
 
   private static final String COLUMNS =
@@ -48,15 +42,7 @@ public final class PerturbationOutput extends JobConsole {
           + "change of many neurons shows only in CHANGE OF RATE. TARGETS are the currents that the network has learned; the "
           + "correlation with them is that of single trials, and is low in a period in which they hardly change.";
 
-  private final Path directory;
-  private final @Nullable Format figures;
-
-  /** {@code figures}: their format; null: none are drawn. */
-  public PerturbationOutput(Screen screen, Path directory, @Nullable Format figures) {
-    super(screen, figures);
-    this.directory = directory;
-    this.figures = figures;
-  }
+  private PerturbationOutput() {}
 
   /** The change that the options name; null if {@code file} has the perturbations. */
   public static @Nullable Change change(Map<String, String> changes, @Nullable Path file) {
@@ -65,19 +51,6 @@ public final class PerturbationOutput extends JobConsole {
       throw new ConfigException(options + ", --perturbations: only one can be given; the file can contain several");
     }
     return Change.ofOption(changes);
-  }
-
-  @Override
-  public void report(JobEvent event) {
-    PerturbJob.Effect effect = (PerturbJob.Effect) event;
-    show(effect);
-    printFiles(effect.files().subList(1, effect.files().size()));
-    neurons(effect).ifPresent(screen::text);
-  }
-
-  /** Says how to read the tables. The warnings follow. */
-  public void printLegend() {
-    screen.text(COLUMNS);
   }
 
   /**
@@ -110,22 +83,12 @@ public final class PerturbationOutput extends JobConsole {
     return Optional.of(text + (areas.isEmpty() ? "" : "; the others are in " + SafeText.list(areas, MAX_NAMES, area -> area)));
   }
 
-  private void show(PerturbJob.Effect effect) {
+  static void printMeasures(PerturbJob.Effect effect, Screen screen) {
     PerturbationResults results = effect.results();
     Optional<RecordedTrials> recorded = effect.recorded();
-    Path file = effect.files().getFirst();
-    String network = results.checkpointLoop() == 0 ? "untrained network" : "network of loop " + results.checkpointLoop();
-    boolean whole = results.choice().fromMs() == null && results.choice().toMs() == null;
-    String time = recorded.filter(_ -> !whole).map(trials -> " (" + effect.period() + " s from " + trials.event() + ")").orElse("");
-    String what = ": " + changed(results) + ", " + results.trials() + " pairs of trials of the " + network;
-    if (screen.interactive() && !time.isEmpty()) {
-      screen.text(effect.title() + time + what);
-    } else {
-      screen.line(results.choice() + what + time);
-    }
+    screen.line("");
     for (int task = 0; task < results.tasks().size(); task++) {
       TaskEffects effects = results.tasks().get(task);
-      screen.result(json(fields(effect, task), effect.warnings()));
       List<String> conditions = recorded.map(RecordedTrials::conditions).orElse(List.of());
       if (task < conditions.size() && !conditions.get(task).isEmpty()) {
         screen.line("task #" + (task + 1) + ": " + conditions.get(task));
@@ -146,15 +109,8 @@ public final class PerturbationOutput extends JobConsole {
                 + hz(effects.perturbation().eventChangeHz()));
       }
     }
-    if (effect.verdicts().getFirst().reason() != Reason.NO_RECORDING) {
-      VerdictOutput.printTable(effect.verdicts(), screen);
-    }
-    VerdictOutput.printSessions(effect, screen);
-    VerdictOutput.printRecovery(effect, screen);
-    screen.line("wrote " + file);
-    if (figures != null) {
-      printFiles(PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
-    }
+    neurons(effect).ifPresent(screen::text);
+    screen.text(COLUMNS);
   }
 
   static String changed(PerturbationResults results) {
@@ -225,36 +181,5 @@ public final class PerturbationOutput extends JobConsole {
 
   private static String hz(Estimate rate) {
     return RunText.withError("%+.3f", rate.mean(), rate.error()) + " Hz";
-  }
-
-  /** The effect in one task as JSON. What the perturbation changes is measured while it lasts. */
-  private static Map<String, @Nullable Object> fields(PerturbJob.Effect effect, int task) {
-    PerturbationResults results = effect.results();
-    TaskEffects effects = results.tasks().get(task);
-    PeriodEffect during = effects.perturbation().in(Period.DURING);
-    TaskPosition position = effects.perturbation().position();
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("task", task + 1);
-    fields.put("perturbation", results.choice().toString());
-    fields.put("file", effect.files().getFirst().toString());
-    fields.put("checkpoint_loop", results.checkpointLoop());
-    fields.put("neurons", results.perturbed().neurons().length);
-    fields.put("pairs", effects.perturbation().pairs());
-    fields.put("event_pairs", effects.perturbation().events());
-    fields.put("beyond", during.beyond());
-    fields.put("beyond_in_sham", effects.sham().in(Period.DURING).beyond());
-    fields.put("change_hz", during.changeHz().mean());
-    fields.put("change_error_hz", during.changeHz().error());
-    fields.put("half_time_ms", Double.isInfinite(effects.halfTimeMs()) ? -1 : effects.halfTimeMs()); // -1: longer than the trial
-    fields.put("position", position.in(Period.DURING).mean());
-    fields.put("nearer_other", position.nearerChanged());
-    fields.put("recovery", results.recovery().isDefined() ? results.recovery().atEnd() : null);
-    fields.put("recovery_draws", results.recovery().draws());
-    fields.put("time_jump", results.timeJump().orElse(null));
-    fields.put("warning", effect.doubt().map(Warning::message).map(Screen::withFlags).orElse(null));
-    fields.put("effects", effect.verdicts());
-    fields.put("sessions", effect.sessions());
-    fields.put("caveats", effect.caveats());
-    return fields;
   }
 }

@@ -97,9 +97,11 @@ public final class VerdictOutput extends JobConsole {
     if (!results.controls().isEmpty()) {
       screen.text(controls(results));
     }
+    PerturbationOutput.printMeasures(effect, screen);
+    printFiles(effect.files());
     List<Path> files = new ArrayList<>(effect.files());
     if (figures != null) {
-      List<Path> drawn = during("drawing", () -> PerturbationFigure.writeSummary(results, directory, figures));
+      List<Path> drawn = during("drawing", () -> PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
       if (recovery.isDefined()) {

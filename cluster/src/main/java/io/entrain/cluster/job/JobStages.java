@@ -26,7 +26,6 @@ import io.entrain.output.OutputCheck;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.provenance.InitSources;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.LoopSummary;
@@ -116,7 +115,7 @@ final class JobStages {
 
   private PerturbJob.Request request(Job.Perturb perturb) {
     return new PerturbJob.Request(
-        directory, Change.ofOption(perturb.change()), perturb.from(), perturb.to(), TimeOrigin.ALIGNMENT_EVENT,
+        directory, Change.ofOption(perturb.change()), perturb.from(), perturb.to(),
         path(perturb.perturbations()),
         Objects.requireNonNullElse(perturb.trials(), PerturbationOptions.TRIALS), perturb.controls(), checkpoint(perturb.restore()),
         perturb.spikes() == null ? null : SpikeFormat.SONATA, path(perturb.recording()));

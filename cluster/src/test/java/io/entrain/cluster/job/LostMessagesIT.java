@@ -35,7 +35,6 @@ import io.entrain.job.TestJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.metrics.SpikeFormat;
-import io.entrain.perturbation.TimeOrigin;
 import io.entrain.sweep.SweptParameter;
 import io.entrain.training.TestOptions;
 import java.io.IOException;
@@ -183,7 +182,7 @@ class LostMessagesIT {
     TestJob.Result test =
         TestJob.run(new TestJob.Request(local, 10, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), ALONE);
     PerturbJob.run(
-        new PerturbJob.Request(local, null, null, null, TimeOrigin.ALIGNMENT_EVENT, local.resolve("changes.csv"), 3, 0, null, null, null),
+        new PerturbJob.Request(local, null, null, null, local.resolve("changes.csv"), 3, 0, null, null, null),
         ALONE);
     SweepJob.run(new SweepJob.Request(local, List.of(SweptParameter.seeds(3)), 2, 2, null, false), ALONE);
 

@@ -8,41 +8,37 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the times of a perturbation count from if they name no event. */
-public enum TimeOrigin {
-  /** The end of the stimulus, where the targets begin. Numbers without a unit are ms, and must not look like seconds. */
-  STIMULUS_END,
-  /** The event that recorded trials are aligned to; without such trials, the end of the stimulus. Times other than 0 need a unit. */
-  ALIGNMENT_EVENT;
-
+/** The times of a perturbation count from the event that recorded trials are aligned to, or without such trials from the stimulus. */
+public final class PerturbationTimes {
   /** A number at the end of a time, alone or added to something. */
   private static final Pattern WITHOUT_UNIT = Pattern.compile("(?:^|[+-])\\s*(\\d+\\.?\\d*|\\.\\d+)$");
-  private static final double MIN_BARE_MS = 10;
+
+  private PerturbationTimes() {}
 
   /**
    * Returns the same time as {@link PerturbationChoice#of} reads it.
    *
    * @param option where the time comes from, for messages
-   * @throws ConfigException if it lacks a unit that it needs
+   * @throws ConfigException if it is not 0, and has no unit
    */
-  public @Nullable String translate(String option, @Nullable String time, Optional<RecordedTrials> trials) {
+  public static @Nullable String translate(String option, @Nullable String time, Optional<RecordedTrials> trials) {
     if (time == null) {
       return null;
     }
     String text = time.strip();
-    requireUnit(option, text);
-    if (this == STIMULUS_END || trials.isEmpty() || PerturbationChoice.namesEvent(text, trials.get())) {
+    requireUnit(option, text, Double.POSITIVE_INFINITY);
+    if (trials.isEmpty() || PerturbationChoice.namesEvent(text, trials.get())) {
       return text;
     }
     String event = trials.get().names().getFirst();
     return ValueText.isNumber(text) ? event : event + (text.startsWith("-") || text.startsWith("+") ? "" : "+") + text;
   }
 
-  /** Refuses a number without a unit that may be meant as seconds. */
-  void requireUnit(String option, String time) {
+  /** Refuses a number without a unit that may be meant as seconds. From {@code minBareMs} on, such a number counts as ms. */
+  static void requireUnit(String option, String time, double minBareMs) {
     Matcher number = WITHOUT_UNIT.matcher(time);
     double bare = number.find() ? Double.parseDouble(number.group(1)) : 0;
-    if (bare != 0 && (this == ALIGNMENT_EVENT || bare < MIN_BARE_MS)) {
+    if (bare != 0 && bare < minBareMs) {
       throw new ConfigException("%1$s %2$s: needs a unit, such as %2$sms or %2$ss".formatted(option, time));
     }
   }
