@@ -20,11 +20,23 @@
       <groupId>io.entrain</groupId>
       <artifactId>entrain-experiment</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.entrain</groupId>
       <artifactId>entrain-cluster</artifactId>
       <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Found as a service. -->
     <dependency>

@@ -1,10 +1,10 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.job.AnalyseJob;
+import io.entrain.request.AnalyseRequest;
+import io.entrain.request.OptionGroup;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Options of an analysis. Begin with {@link #trials}; the other methods change these options and return them. By default, the
@@ -13,35 +13,35 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AnalysisOptions {
   /** Number of trials that is enough for most networks. */
-  public static final int DEFAULT_TRIALS = AnalyseJob.DEFAULT_TRIALS;
+  public static final int DEFAULT_TRIALS = AnalyseRequest.DEFAULT_TRIALS;
 
-  private final int trials;
-  private @Nullable RestorePoint restorePoint;
-  private String column = AnalyseJob.DEFAULT_GROUPS;
+  private final AnalyseRequest request = new AnalyseRequest();
 
   private AnalysisOptions(int trials) {
-    this.trials = trials;
+    request.trials = trials;
+    request.check();
   }
 
   /** Measures activity in this number of trials of each task, which must be even. */
   public static AnalysisOptions trials(int number) {
-    AnalyseJob.requireEven(number);
     return new AnalysisOptions(number);
   }
 
   /** Analyses a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public AnalysisOptions restore(String checkpoint) {
-    restorePoint = RestorePoint.of(checkpoint);
+    request.restore = RestorePoint.of(checkpoint).text();
     return this;
   }
 
   /** The column of {@code neurons.csv} that names the groups between which currents flow. */
   public AnalysisOptions groups(String name) {
-    column = name;
+    request.groups = name;
     return this;
   }
 
-  AnalyseJob.Request request(Path directory) {
-    return new AnalyseJob.Request(List.of(directory), trials, column, restorePoint);
+  AnalyseRequest request(Path directory) {
+    AnalyseRequest located = OptionGroup.copy(request);
+    located.directories = List.of(directory);
+    return located;
   }
 }

@@ -1,14 +1,12 @@
 package io.entrain;
 
-import io.entrain.job.CompareJob;
+import io.entrain.request.CompareRequest;
+import io.entrain.request.OptionGroup;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** Options of a comparison with a recording. Begin with {@link #defaults}; the other methods change these options and return them. */
 public final class CompareOptions {
-  private int binMs = CompareJob.DEFAULT_BIN_MS;
-  private @Nullable Integer fold;
-  private @Nullable String perturbation;
+  private final CompareRequest request = new CompareRequest();
 
   private CompareOptions() {}
 
@@ -19,23 +17,26 @@ public final class CompareOptions {
 
   /** The width of the bins in which responses are compared. */
   public CompareOptions binMs(int width) {
-    binMs = width;
+    request.binMs = width;
     return this;
   }
 
   /** The fold that is scored separately, counted from 1; 0: none. A fold that the network has learned is refused. */
   public CompareOptions fold(int number) {
-    fold = number;
+    request.fold = number;
     return this;
   }
 
   /** Compares the trials of a perturbation whose spikes were saved; see {@link PerturbationEffect#name}. */
   public CompareOptions perturbation(String name) {
-    perturbation = name;
+    request.perturbation = name;
     return this;
   }
 
-  CompareJob.Request request(Path directory, Path recording) {
-    return new CompareJob.Request(directory, recording, binMs, fold, perturbation);
+  CompareRequest request(Path directory, Path recording) {
+    CompareRequest located = OptionGroup.copy(request);
+    located.directory = directory;
+    located.recording = recording;
+    return located;
   }
 }

@@ -9,6 +9,7 @@ import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.UnitAgreement;
+import io.entrain.request.ReportRequest;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,6 +97,6 @@ public final class CrossValidation {
 
   /** Writes the scores, checks and effects across folds to {@code report.html} in the directory, and returns this file. */
   public Path report() {
-    return ReportJob.run(new ReportJob.Request(directory, null, null), new ProgressAdapter(progress).context(threads)).file();
+    return ReportJob.run(ReportRequest.of(directory), new ProgressAdapter(progress).context(threads)).file();
   }
 }

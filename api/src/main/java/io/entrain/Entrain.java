@@ -32,6 +32,9 @@ import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.request.InitRequest;
+import io.entrain.request.ReportRequest;
+import io.entrain.request.SweepRequest;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LocalExperiment;
 import java.nio.file.Files;
@@ -114,7 +117,7 @@ public final class Entrain {
    * @throws ConfigException if it is no recording, or if the files do not say enough; the message names the option that is needed
    */
   public static Inspection inspect(Path recording, ConvertOptions options) {
-    return Inspection.of(recording, InspectJob.run(new InspectJob.Request(recording, options.hints()), options.context()));
+    return Inspection.of(recording, InspectJob.run(options.inspection(recording), options.context()));
   }
 
   /**
@@ -217,7 +220,7 @@ public final class Entrain {
    * @throws ConfigException if an option is invalid, or if the directory is in use by another command or program
    */
   public InitialRates init(InitOptions options) {
-    InitReport report = InitJob.run(InitJob.Request.of(directory(), options.sources(directory())), context()).report();
+    InitReport report = InitJob.run(InitRequest.of(directory(), options.sources(directory())), context()).report();
     experiment.set(LocalExperiment.open(directory()));
     report.details().forEach(progress::notice);
     return new InitialRates(report.excitatoryRateHz(), report.inhibitoryRateHz());
@@ -266,12 +269,15 @@ public final class Entrain {
 
   /** Writes all results as the page {@code report.html} in the data directory, and returns this file. */
   public Path report() {
-    return ReportJob.run(new ReportJob.Request(directory(), null, null), context()).file();
+    return ReportJob.run(ReportRequest.of(directory()), context()).file();
   }
 
   /** Writes the report to a file. It also shows the learning curve of another network, and which parameters differ. */
   public Path report(Path file, Entrain other) {
-    return ReportJob.run(new ReportJob.Request(directory(), file, other.directory()), context()).file();
+    ReportRequest request = ReportRequest.of(directory());
+    request.file = file;
+    request.compareWith = other.directory();
+    return ReportJob.run(request, context()).file();
   }
 
   /**
@@ -295,7 +301,7 @@ public final class Entrain {
    */
   public List<SweepEntry> sweep(SweepOptions options) {
     ProgressAdapter listener = new ProgressAdapter(progress);
-    SweepJob.Request request = options.request(directory());
+    SweepRequest request = options.request(directory());
     return listener.train(() -> SweepJob.run(request, listener.context(threads))).networks().stream().map(SweepEntry::of).toList();
   }
 

@@ -1,14 +1,17 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.OptionGroup;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,17 +19,7 @@ import org.jspecify.annotations.Nullable;
  * network, what is not set has the value of its fit, and a value that contradicts that fit is refused.
  */
 public final class FitOptions {
-  private @Nullable Integer fold;
-  private @Nullable Inputs inputs;
-  private List<String> events = List.of();
-  private List<String> predict = List.of();
-  private @Nullable String excitatory;
-  private boolean noCouplings;
-  private @Nullable Boolean variability;
-  private @Nullable Integer hidden;
-  private @Nullable Integer loops;
-  private @Nullable Long seed;
-  private final List<String> settings = new ArrayList<>();
+  private final FitSpec spec = new FitSpec();
   private int threads;
   private Progress progress = Progress.NONE;
 
@@ -39,67 +32,67 @@ public final class FitOptions {
 
   /** The fold that is not learned but scored, counted from 1; 0: all trials are learned. */
   public FitOptions fold(int number) {
-    fold = number;
+    spec.fold = number;
     return this;
   }
 
   /** What tells the network the time and the condition: {@code tiled} (the default), {@code pulses}, {@code cues} or {@code none}. */
   public FitOptions inputs(String kind) {
-    inputs = Inputs.parse(kind);
+    spec.inputs = Inputs.parse(kind);
     return this;
   }
 
   /** The number of hidden neurons of a network with the inputs {@code pulses}; by default, it follows from the recording. */
   public FitOptions hidden(int number) {
-    hidden = number;
+    spec.hidden = number;
     return this;
   }
 
   /** Columns of the trials with the events that the inputs follow; by default, all that the neurons respond to. */
   public FitOptions events(String... columns) {
-    events = List.of(columns);
+    spec.events = List.of(columns);
     return this;
   }
 
   /** Stimulations of the recording that the network does not learn, but predicts. */
   public FitOptions predict(String... stimulations) {
-    predict = List.of(stimulations);
+    spec.predict = List.of(stimulations);
     return this;
   }
 
   /** The neurons that excite others, such as {@code type == "exc"}; by default, the recording decides. */
   public FitOptions excitatory(String condition) {
-    excitatory = condition;
+    spec.excitatory = condition;
     return this;
   }
 
   /** Learns mean responses only, not how neurons influence each other in single trials. */
   public FitOptions noCouplings() {
-    noCouplings = true;
+    spec.noCouplings = true;
     return this;
   }
 
   /** Whether currents that vary between trials give the network the Fano factors and noise correlations of the recording. */
   public FitOptions variability(boolean wanted) {
-    variability = wanted;
+    spec.variability = wanted;
     return this;
   }
 
   /** Trains at most up to this loop; by default, 10 to 50 loops for each task. */
   public FitOptions loops(int number) {
-    loops = number;
+    spec.loops = number;
     return this;
   }
 
   /** The seed of all random numbers; by default, that of the parameters, or a random one. */
   public FitOptions seed(long number) {
-    seed = number;
+    spec.seed = number;
     return this;
   }
 
   /** Sets a parameter, as a last line of {@code entrain.conf} would do it, such as {@code sig = 0.3}. */
   public FitOptions set(String line) {
-    settings.add(line);
+    spec.set = Stream.concat(spec.set.stream(), Stream.of(line)).toList();
     return this;
   }
 
@@ -116,18 +109,14 @@ public final class FitOptions {
     return this;
   }
 
-  private FitSpec spec() {
-    return new FitSpec(fold, inputs, events, predict, excitatory, noCouplings, loops, seed, settings, false, variability, hidden);
-  }
-
   FitJob.Result run(Path directory, Path recording) {
-    FitJob.Request request = new FitJob.Request(directory, recording, spec());
+    FitRequest request = FitRequest.of(directory, recording, OptionGroup.copy(spec));
     ProgressAdapter listener = new ProgressAdapter(progress);
     return listener.train(() -> FitJob.run(request, listener.context(threads)));
   }
 
   CrossValidation crossValidate(Path directory, Path recording, @Nullable Integer seeds) {
-    CrossValidationJob.Request request = new CrossValidationJob.Request(directory, recording, spec(), seeds);
+    CrossValidateRequest request = CrossValidateRequest.of(directory, recording, OptionGroup.copy(spec), seeds);
     ProgressAdapter listener = new ProgressAdapter(progress);
     CrossValidationJob.Result result = listener.train(() -> CrossValidationJob.run(request, listener.context(threads)));
     if (result.complete()) {

@@ -1,11 +1,11 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.job.PerturbJob;
-import io.entrain.metrics.SpikeFormat;
+import io.entrain.files.Json;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.PerturbationOptions;
+import io.entrain.request.OptionGroup;
+import io.entrain.request.PerturbRequest;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,23 +13,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A change to some neurons, synapses or inputs, and how it is tested. Begin with {@link #silence}, {@link #drive}, {@link #cut},
  * {@link #shift}, {@link #strength} or {@link #mix}; the other methods change this object and return it. By default, the change lasts for
- * the whole trial, and the {@linkplain Entrain default checkpoint} is tested in {@value PerturbationOptions#TRIALS} pairs of trials.
+ * the whole trial, and the {@linkplain Entrain default checkpoint} is tested in {@value PerturbRequest#DEFAULT_TRIALS} pairs of trials.
  *
  * <p>Neurons are chosen by a condition on the columns of {@code neurons.csv}, on {@code neuron} (from 1) and {@code excitatory}, such as
  * {@code area == "ALM"}; or as a percentage, such as {@code 10%}.
  */
 public final class Perturbation {
-  private final Change change;
-  private @Nullable String from;
-  private @Nullable String to;
-  private int trials = PerturbationOptions.TRIALS;
-  private int controls;
-  private boolean saveSpikes;
-  private @Nullable RestorePoint restorePoint;
-  private @Nullable Path recording;
+  private final PerturbRequest request = new PerturbRequest();
 
   private Perturbation(Change change) {
-    this.change = change;
+    String[] optionAndValue = change.text().split(" ", 2);
+    request.change = Json.read(Json.of(Map.of(optionAndValue[0], optionAndValue[1])), PerturbRequest.Change.class);
   }
 
   /** Neurons fire no spikes. */
@@ -77,44 +71,44 @@ public final class Perturbation {
    * @param end null: with the trial
    */
   public Perturbation between(@Nullable String begin, @Nullable String end) {
-    from = begin;
-    to = end;
+    request.from = begin;
+    request.to = end;
     return this;
   }
 
   /** Number of pairs of trials of each task. */
   public Perturbation trials(int number) {
-    trials = number;
+    request.trials = number;
     return this;
   }
 
   /** Also perturbs this number of random sets of other neurons, of the same size and mean rate. */
   public Perturbation controls(int number) {
-    controls = number;
+    request.controls = number;
     return this;
   }
 
   /** Tests a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public Perturbation restore(String checkpoint) {
-    restorePoint = RestorePoint.of(checkpoint);
+    request.restore = RestorePoint.of(checkpoint).text();
     return this;
   }
 
   /** Also saves the spikes of all neurons, which {@link Entrain#compare} needs. */
   public Perturbation saveSpikes() {
-    saveSpikes = true;
+    request.spikes = "all";
     return this;
   }
 
   /** The converted recording that the network has learned, if it is no longer where the fit has found it. The ranges need it. */
   public Perturbation recording(Path file) {
-    recording = file;
+    request.recording = file;
     return this;
   }
 
-  PerturbJob.Request request(Path directory) {
-    return new PerturbJob.Request(
-        directory, change, from, to, null, trials, controls, restorePoint,
-        saveSpikes ? SpikeFormat.SONATA : null, recording);
+  PerturbRequest request(Path directory) {
+    PerturbRequest located = OptionGroup.copy(request);
+    located.directory = directory;
+    return located;
   }
 }

@@ -1,11 +1,10 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
-import io.entrain.job.sweep.SweepJob;
-import io.entrain.sweep.SweptParameter;
+import io.entrain.request.OptionGroup;
+import io.entrain.request.SweepRequest;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SweepOptions {
   /** Default number of trials in which each network is tested. */
-  public static final int DEFAULT_TRIALS = SweepJob.DEFAULT_TRIALS;
+  public static final int DEFAULT_TRIALS = SweepRequest.DEFAULT_TRIALS;
 
-  private final int loops;
-  private final List<SweptParameter> swept = new ArrayList<>();
-  private int trials = DEFAULT_TRIALS;
+  private final SweepRequest request = new SweepRequest();
   private @Nullable InitOptions init;
 
   private SweepOptions(int loops) {
-    this.loops = loops;
+    request.loops = loops;
   }
 
   /** Trains each network up to this loop. */
@@ -33,19 +30,19 @@ public final class SweepOptions {
   /** Trains each combination of values with the seeds from 1 to {@code number}. */
   public SweepOptions seeds(int number) {
     ConfigException.requireAtLeast(1, "seeds", number);
-    swept.add(SweptParameter.seeds(number));
+    request.seeds = number;
     return this;
   }
 
   /** The values of a parameter, each as it is written in {@code entrain.conf}, such as {@code "0.01"}, {@code "50 ms"}. */
   public SweepOptions values(String parameter, String... values) {
-    swept.add(SweptParameter.of(parameter, List.of(values), "sweep"));
+    request.set = Stream.concat(request.set.stream(), Stream.of(parameter + " = " + String.join(", ", values))).toList();
     return this;
   }
 
   /** Number of test trials of each task, at least 2. */
   public SweepOptions trials(int number) {
-    trials = number;
+    request.trials = number;
     return this;
   }
 
@@ -55,7 +52,10 @@ public final class SweepOptions {
     return this;
   }
 
-  SweepJob.Request request(Path directory) {
-    return new SweepJob.Request(directory, swept, loops, trials, init == null ? null : init.sources(directory), false);
+  SweepRequest request(Path directory) {
+    SweepRequest located = OptionGroup.copy(request);
+    located.directory = directory;
+    located.sources = init == null ? null : init.sources(directory);
+    return located;
   }
 }

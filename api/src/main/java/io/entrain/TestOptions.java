@@ -1,24 +1,20 @@
 package io.entrain;
 
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.job.TestJob;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.training.TestOptions.SpikeOutput;
+import io.entrain.request.NeuronList;
+import io.entrain.request.OptionGroup;
+import io.entrain.request.TestRequest;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Options of a test. Begin with {@link #trials}; the other methods change these options and return them. By default, the
  * {@linkplain Entrain default checkpoint} is tested, and the first {@code example_neurons} neurons and some that figures show are recorded.
  */
 public final class TestOptions {
-  private final int trials;
-  private boolean saveSpikes;
-  private int @Nullable [] neurons;
-  private @Nullable RestorePoint restorePoint;
+  private final TestRequest request = new TestRequest();
 
   private TestOptions(int trials) {
-    this.trials = trials;
+    request.trials = trials;
   }
 
   /** Simulates this number of trials of each task. */
@@ -28,19 +24,19 @@ public final class TestOptions {
 
   /** The neurons whose currents and spikes are recorded, counted from 0. */
   public TestOptions neurons(int... indices) {
-    neurons = indices.clone();
+    request.neurons = NeuronList.text(indices);
     return this;
   }
 
   /** Tests a certain checkpoint: {@code latest}, {@code best}, or the number of its loop. */
   public TestOptions restore(String checkpoint) {
-    restorePoint = RestorePoint.of(checkpoint);
+    request.restore = RestorePoint.of(checkpoint).text();
     return this;
   }
 
   /** Also saves the spikes of all neurons, which {@link Entrain#compare} needs. */
   public TestOptions saveSpikes() {
-    saveSpikes = true;
+    request.spikes = "all";
     return this;
   }
 
@@ -49,7 +45,9 @@ public final class TestOptions {
     return this;
   }
 
-  TestJob.Request request(Path directory) {
-    return new TestJob.Request(directory, trials, neurons, restorePoint, saveSpikes ? new SpikeOutput(null, SpikeFormat.SONATA) : null);
+  TestRequest request(Path directory) {
+    TestRequest located = OptionGroup.copy(request);
+    located.directory = directory;
+    return located;
   }
 }

@@ -8,7 +8,8 @@ import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitSources;
 import io.entrain.upgrade.EarlierFits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ public final class ProvenanceFile {
       Path base = real(directory);
       List<String> lines =
           provenance.sources().withFiles(WORKING_DIRECTORY, file -> real(file).startsWith(base) ? relative(base, file) : real(file))
-              .toLines();
+              .flags();
       AtomicFile.writeText(files.path(ExperimentFiles.OPTIONS), lines.stream().map(line -> line + "\n").collect(Collectors.joining()));
     }
   }
@@ -66,8 +67,8 @@ public final class ProvenanceFile {
     ObjectNode json = Json.of(relativeTo(directory, provenance));
     FitSpec fit = provenance.fit();
     if (fit != null) {
-      json.withObjectProperty(FIT).retain("inputs", "hidden", "events", "predict", "excitatory").put(COUPLINGS, !fit.noCouplings())
-          .put(MAX_LOOPS, fit.loops()).put("variability", fit.hasVariability());
+      json.withObjectProperty(FIT).remove(List.of("fold", "seed", "set", "no_couplings", "loops")).put(COUPLINGS, !fit.noCouplings)
+          .put(MAX_LOOPS, fit.loops).put("variability", fit.hasVariability());
     }
     AtomicFile.writeText(file, ChecksummedJson.render(json));
   }
@@ -142,10 +143,10 @@ public final class ProvenanceFile {
   private static Provenance ofOptions(Path directory) {
     Optional<InitSources> options = options(directory);
     if (options.isEmpty()) {
-      return Provenance.of(Files.exists(directory.resolve(ExperimentFiles.RATES)) ? null : InitSources.GENERATED, null, null);
+      return Provenance.of(Files.exists(directory.resolve(ExperimentFiles.RATES)) ? null : new InitSources(), null, null);
     }
     // Without a fold among the options, the files may still have been computed from some of the trials only.
-    return Provenance.of(options.get(), null, options.get().fold());
+    return Provenance.of(options.get(), null, options.get().fold);
   }
 
   private static Optional<InitSources> options(Path directory) {

@@ -1,22 +1,19 @@
 package io.entrain.provenance;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.config.loading.NamedFile;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
-import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitSources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,21 +36,21 @@ public final class Recipe {
     Provenance provenance = ProvenanceFile.relativeTo(directory, network.provenance());
     InitSources sources = provenance.sources();
     FitSpec fit = provenance.fit();
-    boolean unknownFit = fit == null && sources != null && sources.rates().contains(ProvenanceFile.ESTIMATED_RATES);
+    boolean unknownFit = fit == null && sources != null && sources.rates.contains(ProvenanceFile.ESTIMATED_RATES);
     if (sources == null || !Files.exists(directory.resolve(ExperimentFiles.OPTIONS)) || unknownFit || provenance.sweptFrom() != null) {
       return List.of();
     }
     List<String> commands = new ArrayList<>(List.of("mkdir " + COPY, "cp -R " + words(parameterFiles(directory, loaded)) + " " + COPY));
     int reachedLoop = 0;
     if (fit == null) {
-      commands.add(("entrain init " + COPY + " " + words(sources.toLines())).strip());
+      commands.add(("entrain init " + COPY + " " + words(sources.flags())).strip());
     } else {
       Provenance.Selection selection = provenance.selection();
       DesignOverrides overrides = StoredDesign.overridesOf(network);
       String environment =
           overrides.isEmpty() ? "" : "ENTRAIN_JAVA_OPTS=" + SafeText.shellWord("-D" + DesignOverrides.PROPERTY + "=" + overrides) + " ";
       // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
-      Stream.of(fit.loops(), selection == null ? fit.loops() : selection.maxLoops()).distinct()
+      Stream.of(fit.loops, selection == null ? fit.loops : selection.maxLoops()).distinct()
           .forEach(loops -> commands.add(environment + fit(provenance, fit, loops)));
       reachedLoop = selection == null ? 0 : selection.lastLoop();
     }
@@ -70,30 +67,13 @@ public final class Recipe {
         .filter(name -> Files.exists(directory.resolve(name))).toList();
   }
 
-  /** The parameter file, which is copied, has the inputs. */
+  /** The parameter file, which is copied, has the inputs, the hidden neurons and the seed. */
   private static String fit(Provenance provenance, FitSpec fit, @Nullable Integer loops) {
-    ObjectNode options = Json.of(fit).retain("events", "predict", "excitatory", "no_couplings")
-        .put("fold", provenance.heldOutFold()).put("nloops", loops);
-    if (!fit.hasDefaultVariability()) {
-      options.put(fit.hasVariability() ? "variability" : "no_variability", true);
-    }
+    FitSpec options = fit.withFold(provenance.heldOutFold()).withLoops(loops).withHidden(null).withSeed(null).withSettings(List.of())
+        .withVariability(fit.hasDefaultVariability() ? null : fit.variability);
+    options.inputs = null;
     String recording = SafeText.shellWord(Objects.requireNonNull(provenance.recording()).file());
-    return "entrain fit " + COPY + " " + recording + " " + words(options(options));
-  }
-
-  /** The fields of a JSON object as options of a command. Null and false are left out, and a list repeats its option. */
-  static List<String> options(ObjectNode fields) {
-    List<String> options = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> field : fields.properties()) {
-      String name = "--" + field.getKey().replace('_', '-');
-      JsonNode value = field.getValue();
-      if (value.booleanValue()) {
-        options.add(name);
-      } else if (!value.isNull() && !value.isBoolean()) {
-        (value.isArray() ? value.valueStream() : Stream.of(value)).forEach(each -> options.add(name + "=" + each.asText()));
-      }
-    }
-    return options;
+    return "entrain fit " + COPY + " " + recording + " " + words(options.flags());
   }
 
   private static String words(List<String> texts) {

@@ -6,13 +6,13 @@ import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.request.FitSpec;
 import io.entrain.upgrade.EarlierFits;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
     int plannedLoops = planned == null ? usualLoops : planned.loopsPerTask();
     FitDesign.Training training =
         new FitDesign.Training(
-            plannedLoops, fit != null && fit.loops() == null ? plannedLoops : usualLoops, planned != null && planned.complete());
+            plannedLoops, fit != null && fit.loops == null ? plannedLoops : usualLoops, planned != null && planned.complete());
     return FitMethod.of(network.config()).design(NetworkTraits.of(network.directory(), false), DesignOverrides.NONE).with(training);
   }
 

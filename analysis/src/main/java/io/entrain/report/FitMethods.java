@@ -7,14 +7,12 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TrialCurrentsFile;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.metrics.RecordedUnits;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
@@ -24,6 +22,8 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitSources;
 import io.entrain.verdict.ConnectivityCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +111,7 @@ final class FitMethods {
         when(coupled && had(CouplingOutcome.NOT_DETERMINED), "sessions that did not determine couplings got none"),
         when(coupled && had(CouplingOutcome.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
         when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
-        when(spec.excitatory() != null, "the units with " + spec.excitatory() + " were taken to be excitatory"),
+        when(spec.excitatory != null, "the units with " + spec.excitatory + " were taken to be excitatory"),
         when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
         method.initialWeights(),
         when(stimulations.stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
@@ -131,7 +131,7 @@ final class FitMethods {
   }
 
   private boolean isPooled() {
-    return has("comparison-sessions.csv") || Objects.requireNonNullElse(provenance.sources(), InitSources.GENERATED).targetFiles().stream()
+    return has("comparison-sessions.csv") || Objects.requireNonNullElse(provenance.sources(), new InitSources()).targetFiles().stream()
         .flatMap(file -> ConvertedRecording.session(file).stream()).anyMatch(session -> SessionPart.of(session).size() > 1);
   }
 

@@ -2,6 +2,7 @@ package io.entrain.provenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.request.InitSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

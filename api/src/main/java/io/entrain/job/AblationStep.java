@@ -18,6 +18,7 @@ import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.RecordedTrials;
+import io.entrain.request.CompareRequest;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
 import java.util.List;
@@ -46,7 +47,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
         SpikeTrains.read(directory.path().resolve(SpikeFormat.SONATA.fileName())).firstTasks(conditions);
     double[] ratesPerMs = RescaledPsths.ratesPerMs(tested);
     ToDoubleFunction<SpikeTrains> scoring = trials -> {
-      RescaledPsths psths = new RescaledPsths(trials, ratesPerMs, CompareJob.DEFAULT_BIN_MS);
+      RescaledPsths psths = new RescaledPsths(trials, ratesPerMs, CompareRequest.DEFAULT_BIN_MS);
       return inTrials.isPresent()
           ? psths.score(recording.trials(fold), fold)
           : psths.scoreOfRates(directory.files().readRates(), config.time().learnEveryMs());
@@ -76,7 +77,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
   private List<ShiftScore> shifts(TestedNetwork network, SpikeTrains tested, int fold, int trials) {
     return RecordedTrials.in(directory.path().resolve(ExperimentFiles.RATES))
         .filter(_ -> FitMethod.of(network.experiment().config()).generatesActivity())
-        .map(learned -> new ShiftedTrials(network, learned, recording.trials(fold), fold, CompareJob.DEFAULT_BIN_MS, trials, reporter))
+        .map(learned -> new ShiftedTrials(network, learned, recording.trials(fold), fold, CompareRequest.DEFAULT_BIN_MS, trials, reporter))
         .map(shifted -> shifted.scores(tested)).orElse(List.of());
   }
 }

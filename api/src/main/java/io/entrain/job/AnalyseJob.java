@@ -4,7 +4,6 @@ import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalyser;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
-import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.output.ResultFiles;
@@ -13,32 +12,15 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.request.AnalyseRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Measures what trained networks have learned and how they work, and how far they agree. Writes no files. */
 public final class AnalyseJob {
-  public static final int DEFAULT_TRIALS = 20;
-  public static final String DEFAULT_GROUPS = "area";
-
-  /**
-   * What to analyse.
-   *
-   * @param trials number of trials of each task in which activity is measured
-   * @param groups the column of {@code neurons.csv} that names the groups between which currents flow
-   * @param checkpoint as in {@link TestJob.Request}
-   */
-  public record Request(List<Path> directories, int trials, String groups, @Nullable RestorePoint checkpoint) {
-    public Request {
-      directories = List.copyOf(directories);
-      requireEven(trials);
-    }
-  }
-
   /**
    * The analysis of one network, which is reported as soon as it is known.
    *
@@ -51,28 +33,22 @@ public final class AnalyseJob {
 
   private AnalyseJob() {}
 
-  /** Checks a number of trials. */
-  public static void requireEven(int trials) {
-    if (trials < 2 || trials % 2 != 0) {
-      throw new ConfigException("trials = " + trials + ": must be an even number, at least 2, because halves of the trials are compared");
-    }
-  }
-
-  public static Result run(Request request, JobContext context) {
+  public static Result run(AnalyseRequest request, JobContext context) {
+    request.check();
     return context.run(reporter -> run(request, reporter));
   }
 
-  private static Result run(Request request, Reporter reporter) {
-    request.directories().forEach(path -> reporter.outputs().require(path, ResultFiles.ANALYSIS));
-    if (request.directories().size() > 1) {
-      reporter.outputs().require(request.directories().getFirst(), ResultFiles.AGREEMENT);
+  private static Result run(AnalyseRequest request, Reporter reporter) {
+    request.directories.forEach(path -> reporter.outputs().require(path, ResultFiles.ANALYSIS));
+    if (request.directories.size() > 1) {
+      reporter.outputs().require(request.directories.getFirst(), ResultFiles.AGREEMENT);
     }
-    request.directories().forEach(path -> Checkpoints.requireUsable(path, request.checkpoint()));
+    request.directories.forEach(path -> Checkpoints.requireUsable(path, RestorePoint.ofOption(request.restore)));
     List<Network> networks = new ArrayList<>();
-    for (Path path : request.directories()) {
+    for (Path path : request.directories) {
       ExperimentDirectory directory = ExperimentDirectory.open(path);
       NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
-          Checkpoints.chosenOrLatest(directory, request.checkpoint()), request.trials(), request.groups(),
+          Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore)), request.trials, request.groups,
           reporter.context().threadsFor(directory.loaded().experiment()));
       networks.add(new Network(path, analysis, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
       networks.getLast().doubt().ifPresent(reporter::warn);

@@ -13,7 +13,6 @@ import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.experiment.TargetPlan;
 import io.entrain.files.Directories;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.calibration.Draft;
@@ -42,6 +41,7 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.CellTypes;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.SessionPart;
+import io.entrain.request.FitSpec;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ public final class CalibrationStage {
   /** Decides the design for a draft that has none in a plan, such as a variant in a sweep. It keeps the planned number of loops. */
   public FitDesign designOfDraft() {
     Provenance provenance = storedDraft.provenance();
-    NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed());
+    NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed);
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
     return FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
   }
@@ -221,7 +221,7 @@ public final class CalibrationStage {
     }
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
     TrainingSet training = TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of());
-    CellTypes types = CellTypes.of(training.description().neurons(), fit == null ? null : fit.excitatory());
+    CellTypes types = CellTypes.of(training.description().neurons(), fit == null ? null : fit.excitatory);
     Draft simulated = currents ? StimulationCurrents.addTo(draft, training.description(), types) : draft;
     Optional<StimulationWeights> weights = design.start().stimulations()
         ? Optional.of(new StimulationWeights(simulated, LearnedStimulation.of(training), types))

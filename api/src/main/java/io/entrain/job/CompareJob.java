@@ -55,6 +55,7 @@ import io.entrain.provenance.StoredResult;
 import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.Stimulation;
+import io.entrain.request.CompareRequest;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,12 +69,9 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the spikes of the last test of a network with a recording, and writes the tables of this comparison. */
 public final class CompareJob {
-  public static final int DEFAULT_BIN_MS = 50;
-
   /** Below this ratio of their Fano factors, trials of the network vary much less than recorded ones. */
   private static final double MIN_FANO_RATIO = 0.75;
 
@@ -82,29 +80,6 @@ public final class CompareJob {
 
   private static final int MAX_NAMES = 5;
   private static final String SAVE_SPIKES = "a test with `spikes` all creates it";
-
-  /**
-   * What to compare.
-   *
-   * @param binMs width of the bins in which responses are compared
-   * @param fold fold of the recording that is scored separately, from 1; 0: none; null: the one that the network has not learned
-   * @param perturbation name of the files of a perturbation whose trials are compared in place of the test; null: none
-   * @param testFolder the folder in which the compared test was saved; null: the data directory
-   */
-  public record Request(
-      Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation, @Nullable Path testFolder) {
-    /** A comparison of trials that are in the data directory. */
-    public Request(Path directory, Path recording, int binMs, @Nullable Integer fold, @Nullable String perturbation) {
-      this(directory, recording, binMs, fold, perturbation, null);
-    }
-
-    public Request {
-      ConfigException.requireAtLeast(1, "bin", binMs);
-      if (fold != null && perturbation != null) {
-        throw new ConfigException("`fold`: cannot be combined with `perturbation`; the network has learned none of these trials");
-      }
-    }
-  }
 
   /**
    * The comparison.
@@ -127,7 +102,7 @@ public final class CompareJob {
       List<Path> files,
       List<Warning> warnings) implements JobEvent {}
 
-  private final Request request;
+  private final CompareRequest request;
   private final Path directory;
   private final StoredNetwork network;
   private final RecordingFile recording;
@@ -137,45 +112,46 @@ public final class CompareJob {
   private final boolean renumbered;
   private final Reporter reporter;
 
-  private CompareJob(Request request, StoredNetwork network, RecordingFile recording, Reporter reporter) {
+  private CompareJob(CompareRequest request, StoredNetwork network, RecordingFile recording, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
-    directory = request.directory();
+    directory = request.directory;
     this.network = network;
     this.recording = recording;
-    binMs = request.binMs();
+    binMs = request.binMs;
     matched = NeuronAttributes.matched(directory);
     renumbered = matched.filter(RecordedUnits::areEmbedded).isPresent();
   }
 
-  public static Result run(Request request, JobContext context) {
-    RecordingFile recording = new RecordingFile(request.recording());
+  public static Result run(CompareRequest request, JobContext context) {
+    request.check();
+    RecordingFile recording = new RecordingFile(Objects.requireNonNull(request.recording));
     IntFunction<Estimates> estimates = fold -> new Estimates(TrainingSet.of(recording, fold, List.of()));
-    return run(request, StoredNetwork.in(request.directory()), recording, estimates, false, context);
+    return run(request, StoredNetwork.in(request.directory), recording, estimates, false, context);
   }
 
   /** Computes the score of a fit, and stores it in the data directory. {@code estimates}: those for a held-out fold. */
   public static Result scoreFit(
-      Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
+      CompareRequest request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, JobContext context) {
     return run(request, network, recording, estimates, true, context);
   }
 
   private static Result run(
-      Request request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, boolean isScoreOfFit,
+      CompareRequest request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, boolean isScoreOfFit,
       JobContext context) {
     return context.run(reporter -> {
       CompareJob job = new CompareJob(request, network, recording, reporter);
       reporter.advanced(ComparedSessions.PHASE, 0, 1);
-      return request.perturbation() == null ? job.compareTest(estimates, isScoreOfFit) : job.comparePerturbation(request.perturbation());
+      return request.perturbation == null ? job.compareTest(estimates, isScoreOfFit) : job.comparePerturbation(request.perturbation);
     });
   }
 
   private Result compareTest(IntFunction<Estimates> ofFold, boolean isScoreOfFit) {
-    Path spikes = request.testFolder() == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.testFolder());
+    Path spikes = request.savedIn == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.savedIn);
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording, 0);
     SpikeTrains first = sessions.getFirst().read();
-    RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold(), 0))
+    RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold, 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
     if (PartlyObserved.lacksTimes(recording.path())) {
       reporter.warn(
@@ -184,7 +160,7 @@ public final class CompareJob {
               + "their rates are too low. Convert it again, and fit in a new directory.");
     }
     Provenance provenance = network.provenance();
-    int fold = request.fold() == null ? defaultFold(provenance, first) : request.fold();
+    int fold = request.fold == null ? defaultFold(provenance, first) : request.fold;
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
     int heldOutFold = heldOut ? fold : 0;
     boolean unverified = fold > 0 && !heldOut;
@@ -282,7 +258,7 @@ public final class CompareJob {
   /** The connectivity check is stored for each checkpoint. Other comparisons add one, but do not change the one of a stored score. */
   private boolean needsConnectivityCheck(Path folder, int loop, boolean heldOut) {
     return !renumbered && (folder.equals(directory)
-        || heldOut && request.testFolder() == null && isLearned() && Identifiability.read(network).scoreOf(loop).isEmpty());
+        || heldOut && request.savedIn == null && isLearned() && Identifiability.read(network).scoreOf(loop).isEmpty());
   }
 
   private OutputCheck outputs() {
@@ -397,7 +373,7 @@ public final class CompareJob {
     variability(responses.comparison()).ifPresent(reporter::warn);
     AttributeTable neurons = NeuronAttributes.ofRecorded(directory, compared.networkNeurons());
     CalciumImaging.describe(neurons).ifPresent(clause -> reporter.warn(Warning.Kind.RECORDING, clause));
-    wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation() == null).ifPresent(reporter::warn);
+    wrongRates(responses.rates(), new UnitNames(neurons)).filter(_ -> request.perturbation == null).ifPresent(reporter::warn);
     Runaways.warning(runaways, new UnitNames(neurons)::neuron).ifPresent(message -> reporter.warn(Warning.Kind.WRONG_RATES, message));
     List<String> areas = IntStream.range(0, neurons.rows()).mapToObj(neuron -> neurons.textOr(TestResults.AREA, neuron, "other")).toList();
     List<VarianceShare> areaShares = areas.stream().distinct().count() < 2 ? List.of() : responses.scoredShares(areas);
@@ -411,7 +387,7 @@ public final class CompareJob {
               InputBalance.read(file).stream().map(all -> matched.map(units -> all.ofNeurons(units.neurons())).orElse(all)).toList(),
               neurons.rows()),
           neurons, stimulations, baselineName, drift);
-      boolean learned = request.perturbation() == null && results.scoredTrials().equals("all") && LearnedTrials.areIn(recording, network);
+      boolean learned = request.perturbation == null && results.scoredTrials().equals("all") && LearnedTrials.areIn(recording, network);
       return learned ? results.withoutScores() : results;
     }
   }

@@ -8,6 +8,7 @@ import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.request.CompareRequest;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
  *
  * @param home the folder of the compared trials: the data directory, or the folder of a perturbation
  */
-record ComparisonFolder(StoredNetwork network, Path home, CompareJob.Request request, ResultInputs inputs) {
+record ComparisonFolder(StoredNetwork network, Path home, CompareRequest request, ResultInputs inputs) {
   /** The folder with a subfolder for each comparison that {@link #home} has no room for. */
   private static final String OTHERS = "comparisons";
 
@@ -28,7 +29,7 @@ record ComparisonFolder(StoredNetwork network, Path home, CompareJob.Request req
   Path besideFit(ComparisonResults results) {
     boolean ofFit = ResultInputs.ofFit(home).filter(fit -> fit.weights().matches(inputs.weights()) && fit.fold() == inputs.fold())
         .filter(fit -> fit.simulatedTrials() == inputs.simulatedTrials()).isPresent();
-    boolean same = ofFit && request.binMs() == CompareJob.DEFAULT_BIN_MS && request.testFolder() == null
+    boolean same = ofFit && request.binMs == CompareRequest.DEFAULT_BIN_MS && request.savedIn == null
         && (!Files.exists(home.resolve(StoredResults.COMPARISON)) || ComparisonTables.hasSameScores(home, results));
     return same ? home : separate();
   }
@@ -39,19 +40,19 @@ record ComparisonFolder(StoredNetwork network, Path home, CompareJob.Request req
         .filter(stored -> network.results().stateOf(stored.weights()) != StoredResult.State.STALE)
         .filter(stored -> !stored.recordingSha256().equals(inputs.recordingSha256()) || stored.fold() != inputs.fold() || hasOtherBins())
         .isPresent();
-    return taken || request.testFolder() != null ? separate() : home;
+    return taken || request.savedIn != null ? separate() : home;
   }
 
   private boolean hasOtherBins() {
-    return ResultInputs.binMsOfComparison(home).filter(binMs -> binMs != request.binMs()).isPresent();
+    return ResultInputs.binMsOfComparison(home).filter(binMs -> binMs != request.binMs).isPresent();
   }
 
   /** A folder that is named after the recording, and after each option that was given. */
   Path separate() {
-    Path trials = request.testFolder();
+    Path trials = request.savedIn;
     String saved = trials == null ? "" : "-saved-" + Sha256.fingerprint(nameOf(trials)).substring(0, 8);
-    String bin = request.binMs() == CompareJob.DEFAULT_BIN_MS ? "" : "-bin" + request.binMs();
-    return home.resolve(OTHERS).resolve(inputs.recordingSha256() + (request.fold() == null ? "" : "-fold" + request.fold()) + bin + saved);
+    String bin = request.binMs == CompareRequest.DEFAULT_BIN_MS ? "" : "-bin" + request.binMs;
+    return home.resolve(OTHERS).resolve(inputs.recordingSha256() + (request.fold == null ? "" : "-fold" + request.fold) + bin + saved);
   }
 
   /** A folder in the data directory keeps its name if that is moved. */

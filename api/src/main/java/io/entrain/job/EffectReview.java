@@ -6,7 +6,6 @@ import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.SafeText;
-import io.entrain.fit.FitSpec;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.parallel.Lazy;
 import io.entrain.perturbation.PerturbationResults;
@@ -14,6 +13,7 @@ import io.entrain.perturbation.TimeBins;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.CellTypes;
 import io.entrain.recording.Stimulation;
+import io.entrain.request.FitSpec;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
@@ -75,7 +75,7 @@ final class EffectReview {
     recording.filter(file -> file.hasTrials() && file.session().neurons().rows() == RecordedUnits.of(stored.config()).count())
         .ifPresent(file -> {
           AttributeTable units = file.session().neurons();
-          CellTypes types = CellTypes.of(units, Objects.requireNonNullElse(stored.provenance().fit(), FitSpec.DEFAULT).excitatory());
+          CellTypes types = CellTypes.of(units, Objects.requireNonNullElse(stored.provenance().fit(), new FitSpec()).excitatory);
           for (SessionTrials session : file.trials(Objects.requireNonNullElse(stored.provenance().heldOutFold(), 0))) {
             byName.put(session.part().name(), new PerturbationTrials(session, stimulations, units, types, this::simulate));
           }

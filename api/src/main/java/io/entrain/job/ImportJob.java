@@ -3,13 +3,13 @@ package io.entrain.job;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.LearningRule;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.GivenSettings;
 import io.entrain.migration.OriginalDirectory;
 import io.entrain.migration.OriginalImport;
 import io.entrain.migration.OriginalVersion;
 import io.entrain.output.ResultFiles;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.request.ImportRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,15 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Imports a data directory of TrainSpikingNet.jl. */
 public final class ImportJob {
-  /**
-   * What to import.
-   *
-   * @param checkpoint as in the names of the original's files, such as {@code 37i}; null: the latest
-   * @param settings parameters that take the place of translated ones
-   * @param lowerTargets whether targets are lowered, as for a new network, so that long training does not degrade
-   */
-  public record Request(Path source, Path directory, @Nullable String checkpoint, GivenSettings settings, boolean lowerTargets) {}
-
   /**
    * What was imported.
    *
@@ -38,17 +29,17 @@ public final class ImportJob {
 
   private ImportJob() {}
 
-  public static Result run(Request request, JobContext context) {
+  public static Result run(ImportRequest request, JobContext context) {
     return context.run(reporter -> run(request, reporter));
   }
 
-  private static Result run(Request request, Reporter reporter) {
-    Path directory = request.directory();
+  private static Result run(ImportRequest request, Reporter reporter) {
+    Path directory = request.directory;
     reporter.outputs().advising("give a new directory").require(directory, ResultFiles.INITIALISATION, ResultFiles.TRAINING);
     CheckpointStore.requireOwnData(directory);
     OriginalImport.Imported imported =
-        new OriginalImport(request.source(), directory, reporter.context().parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
-            .run(new OriginalImport.Options(request.checkpoint(), request.settings().lines(), request.lowerTargets()));
+        new OriginalImport(request.source, directory, reporter.context().parallelism(), note -> reporter.warn(Warning.Kind.IMPORT, note))
+            .run(new OriginalImport.Options(request.restore, request.set, request.lowerTargets));
     if (imported.initialised()) {
       ProvenanceFile.replace(Provenance.of(null, null, null).created(ConfigLoader.load(directory).experiment().seed()), directory);
     }

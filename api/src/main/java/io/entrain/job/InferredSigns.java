@@ -7,9 +7,9 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.InitSources;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -46,7 +46,7 @@ final class InferredSigns {
 
   private static boolean areUndeclared(StoredNetwork network) {
     InitSources sources = network.provenance().sources();
-    return (sources == null || sources.excitatory() == null)
+    return (sources == null || sources.excitatory == null)
         && (hasHidden(network) || areInferred(network) || network.provenance().fit() != null);
   }
 

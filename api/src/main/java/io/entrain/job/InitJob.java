@@ -34,10 +34,11 @@ import io.entrain.initialisation.InitReport;
 import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.initialisation.TargetDivision;
 import io.entrain.output.ResultFiles;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.TargetSource;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
 import io.entrain.training.LocalExperiment;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +46,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Creates the network, the stimulus and the targets of a data directory, and its parameter file if there is none. */
 public final class InitJob {
-  public static final String DEFAULT_INPUTS = "tiled";
-
   /** The number of training loops for each task for which couplings are prepared. Results hardly depend on it. */
   private static final int PLANNED_LOOPS = 50;
 
@@ -59,20 +57,6 @@ public final class InitJob {
 
   /** Unlike a fit, an initialisation leaves the input weights to the training. */
   private static final DesignOverrides WITHOUT_REGRESSION = FitSettings.parse("regression=false");
-
-  /**
-   * What to initialise.
-   *
-   * @param settings parameters besides those in {@code entrain.conf}
-   * @param inputs what tells a new network for recorded rates the time and the condition
-   * @param bin time between two rows of tables with rates, s; with it, a new network gets parameters for these rates
-   */
-  public record Request(Path directory, InitSources sources, GivenSettings settings, Inputs inputs, @Nullable Double bin) {
-    /** For a directory that has its parameters. */
-    public static Request of(Path directory, InitSources sources) {
-      return new Request(directory, sources, GivenSettings.NONE, Inputs.parse(DEFAULT_INPUTS), null);
-    }
-  }
 
   /** The notes of the report include the warnings that the initialisation itself gave. */
   public record Result(InitReport report, List<Warning> warnings) implements JobEvent {}
@@ -88,7 +72,7 @@ public final class InitJob {
   /** These parameters, which an earlier initialisation was given, still take the place of those in {@code entrain.conf}. */
   public record SettingsKept(Path file, List<Parameter> parameters) implements JobEvent {}
 
-  private final Request request;
+  private final InitRequest request;
   private final Reporter reporter;
   /** The method that is asked for. Parameters that exist already may have another one. */
   private final FitMethod method;
@@ -98,47 +82,48 @@ public final class InitJob {
   private final Optional<Estimates> estimates;
   private final Optional<RecordedCouplings> couplings;
 
-  private InitJob(Request request, Reporter reporter) {
+  private InitJob(InitRequest request, Reporter reporter) {
     this.request = request;
     this.reporter = reporter;
-    method = RecordedNetwork.method(request.inputs());
-    InitSources sources = request.sources();
+    method = RecordedNetwork.method(Inputs.parse(request.inputs));
+    InitSources sources = request.sources;
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    estimates = recording.filter(_ -> !sources.embed())
+    estimates = recording.filter(_ -> !sources.embed)
         .map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
     boolean wholeRecording =
-        sources.wiring() == null && sources.connect() == null && sources.neuronMap() == null && options.neurons().equals(NeuronChoice.ALL);
+        sources.wiring == null && sources.connect == null && sources.neuronMap == null && options.neurons().equals(NeuronChoice.ALL);
     couplings = estimates.filter(_ -> wholeRecording && method.whyNoCouplings().isEmpty())
-        .map(known -> new RecordedCouplings(known, true, sources.excitatory(), reporter, this::warn));
+        .map(known -> new RecordedCouplings(known, true, sources.excitatory, reporter, this::warn));
   }
 
-  public static Result run(Request request, JobContext context) {
+  public static Result run(InitRequest request, JobContext context) {
+    request.check();
     return context.run(reporter -> new InitJob(request, reporter).run());
   }
 
   private Result run() {
-    Path directory = request.directory();
-    Double bin = request.bin();
+    Path directory = request.directory;
+    Double bin = request.binS;
     if (bin != null) {
       refuseBin(bin <= 0, "must be above 0");
       refuseBin(rates.isEmpty(), "applies to firing rates, but `rates` names no file");
       refuseBin(recording.isPresent(), "is not needed: the file says how far its rows are apart");
-      refuseBin(request.sources().embed(), "cannot be combined with `embed`; set learn_every to the time between two rows");
-      refuseBin(request.sources().neuronMap() != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
+      refuseBin(request.sources.embed, "cannot be combined with `embed`; set learn_every to the time between two rows");
+      refuseBin(request.sources.neuronMap != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
-    SourceResolver.requireSupported(request.sources(), method);
+    SourceResolver.requireSupported(request.sources, method);
     if (method.hasHiddenPopulation()) {
       requireHiddenPossible(Files.exists(parameters));
     }
-    reporter.outputs().reading(request.sources().files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
+    reporter.outputs().reading(request.sources.files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
     CheckpointStore.requireOwnData(directory);
     if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
     }
-    if (NewParameterFile.writeIfMissing(directory, this::parameters, NewParameterFile.filesOfNewJob(request.sources().files()))) {
+    if (NewParameterFile.writeIfMissing(directory, this::parameters, NewParameterFile.filesOfNewJob(request.sources.files()))) {
       String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
       String description = bin != null || estimates.isPresent() ? "for the recording" : "with default parameters" + hint;
       reporter.report(new ParametersCreated(parameters, description, List.of()));
@@ -158,9 +143,9 @@ public final class InitJob {
     }
     InitOptions complete = couplings.map(recorded -> withCouplings(recorded, loaded.experiment())).orElse(options);
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
-    Provenance provenance = Provenance.of(request.sources(), learned, LearnedRecording.foldOf(request.sources()));
+    Provenance provenance = Provenance.of(request.sources, learned, LearnedRecording.foldOf(request.sources));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
-    return request.sources().embed() || FitMethod.of(loaded.experiment()).hasHiddenPopulation()
+    return request.sources.embed || FitMethod.of(loaded.experiment()).hasHiddenPopulation()
         ? calibrate(chosen, provenance, loaded.experiment())
         : initialise(directory, chosen, provenance, reporter);
   }
@@ -169,9 +154,9 @@ public final class InitJob {
     String inputs = "`inputs` " + method.name();
     if (!hasParameters) {
       refuseBin(
-          request.bin() == null && recording.isEmpty(), "is needed with " + inputs + ": give the time between two rows of the rates");
-    } else if (!method.recognises(ConfigLoader.inspect(request.directory(), request.settings()).experiment())) {
-      throw new ConfigException(inputs + ": " + request.directory() + " has the parameters for other inputs; use a new directory");
+          request.binS == null && recording.isEmpty(), "is needed with " + inputs + ": give the time between two rows of the rates");
+    } else if (!method.recognises(ConfigLoader.inspect(request.directory, request.settings()).experiment())) {
+      throw new ConfigException(inputs + ": " + request.directory + " has the parameters for other inputs; use a new directory");
     }
   }
 
@@ -192,9 +177,9 @@ public final class InitJob {
   }
 
   private Result calibrate(InitOptions chosen, Provenance provenance, ExperimentConfig config) {
-    CalibrationStage stage = new CalibrationStage(request.directory(), request.settings(), DesignOverrides.NONE, reporter);
-    try (RunLock _ = RunLock.forCommand(request.directory(), reporter::warn)) {
-      SharedInitialisation.requireNoCheckpoints(request.directory(), config);
+    CalibrationStage stage = new CalibrationStage(request.directory, request.settings(), DesignOverrides.NONE, reporter);
+    try (RunLock _ = RunLock.forCommand(request.directory, reporter::warn)) {
+      SharedInitialisation.requireNoCheckpoints(request.directory, config);
       try {
         Result draft = stage.writeDraft(chosen, provenance.calibrated(plannedCalibration(config)));
         stage.run(stage.designOfDraft(), null, Optional.empty(), _ -> {});
@@ -216,10 +201,10 @@ public final class InitJob {
       EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
       return couplings.map(recorded -> {
         NetworkRequest network = new NetworkRequest(estimated, Optional.empty(), recorded.excitatoryCount(), null, WITHOUT_REGRESSION);
-        return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory())).getFirst();
+        return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory)).getFirst();
       }).orElseGet(() -> parametersWithoutCouplings(estimated));
     }
-    Double bin = request.bin();
+    Double bin = request.binS;
     return bin == null
         ? ConfigTemplate.DEFAULTS.text()
         : parametersWithoutCouplings(GivenRates.read(rates.orElseThrow(), 1000 * bin));
@@ -227,7 +212,7 @@ public final class InitJob {
 
   private String parametersWithoutCouplings(RatesToLearn learned) {
     String text = method.parameters(NetworkRequest.of(learned));
-    return method.hasHiddenPopulation() ? LongSteps.addTo(text, learned, request.settings(), request.directory()) : text;
+    return method.hasHiddenPopulation() ? LongSteps.addTo(text, learned, request.settings(), request.directory) : text;
   }
 
   /** The last step of every initialisation, also in fits and sweeps. */

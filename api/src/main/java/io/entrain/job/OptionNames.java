@@ -1,38 +1,52 @@
 package io.entrain.job;
 
+import io.entrain.parallel.Lazy;
+import io.entrain.request.Request;
+import io.entrain.request.RequestOption;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
 
 /** The names of options in messages. Jobs write them between backticks, and each interface can then spell them in its own way. */
 public final class OptionNames {
-  /** Other words between backticks are users' text. */
-  public static final Set<String> ALL = Set.of(
-      "align", "axes", "bin", "by", "clock_offset", "contiguous", "dataset", "event_time_unit", "events", "excitatory", "feedforward_rates",
-      "first_number", "fold", "fold_column", "folds", "from", "gpu",
-      "drop_silence", "drop_gaps", "embed", "hold_out_neurons", "inputs", "itasks", "keep_external_input", "keep_silence", "keep_trials",
-      "keep_units",
-      "lower_targets",
-      "mean_rate", "neuron_map",
-      "no_couplings", "couplings", "hidden", "wiring", "connect",
-      "perturbation", "perturbations", "predict", "rates", "rows", "sampling_rate", "shift", "sigma", "smooth", "source_bin", "spikes",
-      "recording", "set", "static_wiring", "stimulations", "targets", "time_axis", "time_unit", "to", "train_only", "trials", "values",
-      "window",
-      "sessions", "simultaneous", "unit_id", "variability", "no_variability",
-      "trial_id", "session_id", "blocks", "impute_conditions", "into", "save_in", "restore");
+  private static final Pattern QUOTED = Pattern.compile("`([a-z_]+)`");
+  private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--([a-z-]+)(?![\\w-])");
 
-  private static final Pattern QUOTED = Pattern.compile("`(" + String.join("|", ALL) + ")`");
-  private static final Pattern OF_READERS = Pattern.compile("(?<![\\w-])--(" + String.join("|", ALL).replace('_', '-') + ")(?![\\w-])");
+  /** Few commands print a message that names an option, so only these read the annotations of all requests. */
+  private static final Lazy<Set<String>> ALL = new Lazy<>(OptionNames::collect);
 
   private OptionNames() {}
 
+  /** Other words between backticks are users' text. */
+  public static Set<String> all() {
+    return ALL.get();
+  }
+
+  private static Set<String> collect() {
+    Set<String> names = new HashSet<>(Set.of("gpu"));
+    for (Request request : Request.all(Request.class)) {
+      for (RequestOption option : RequestOption.of(request.getClass())) {
+        Option declared = option.declaration();
+        if (declared != null && option.name().length() > 1) {
+          names.addAll(declared.negatable() ? Set.of(option.name(), "no_" + option.name()) : Set.of(option.name()));
+        }
+      }
+    }
+    return Set.copyOf(names);
+  }
+
   /** Replaces each name in a message by its spelling. */
   public static String spell(String message, UnaryOperator<String> spelling) {
-    return QUOTED.matcher(message).replaceAll(name -> spelling.apply(name.group(1)));
+    return QUOTED.matcher(message).replaceAll(word -> all().contains(word.group(1)) ? spelling.apply(word.group(1)) : word.group());
   }
 
   /** Readers of files name options as the command line does. This changes such names to those of jobs. */
   public static String neutral(String message) {
-    return OF_READERS.matcher(message).replaceAll(name -> "`" + name.group(1).replace('-', '_') + "`");
+    return FLAG.matcher(message).replaceAll(flag -> {
+      String name = flag.group(1).replace('-', '_');
+      return all().contains(name) ? "`" + name + "`" : flag.group();
+    });
   }
 }

@@ -17,7 +17,6 @@ import io.entrain.metrics.SpikeFormat;
 import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.PerturbationChoice;
-import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationNames;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
@@ -26,6 +25,7 @@ import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.Recovery;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.RecordedTrials;
+import io.entrain.request.PerturbRequest;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
 import io.entrain.verdict.EffectVerdict;
@@ -41,43 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates pairs of trials with and without a change to neurons, synapses or inputs, and saves the effects. */
 public final class PerturbJob {
-  /**
-   * What to perturb: one change, or those in a file.
-   *
-   * @param from when the change begins, such as {@code 500ms} or {@code cue+200ms}; null: with the trial
-   * @param to when it ends; null: with the trial
-   * @param file a CSV file with a perturbation in each row
-   * @param trials number of pairs of trials of each task
-   * @param controls number of random sets of neurons that are perturbed in the same way
-   * @param checkpoint as in {@link TestJob.Request}
-   * @param spikes format of a file with the spikes in the perturbed trials; null: none
-   * @param recording the converted recording that the network has learned; null: where the directory has recorded it
-   * @param seed as in {@link TestJob.Request}
-   * @param folder gets the files, so that the stored perturbations stay as they are; null: the data directory gets them
-   */
-  public record Request(
-      Path directory,
-      @Nullable Change change,
-      @Nullable String from,
-      @Nullable String to,
-     
-      @Nullable Path file,
-      int trials,
-      int controls,
-      @Nullable RestorePoint checkpoint,
-      @Nullable SpikeFormat spikes,
-      @Nullable Path recording,
-      @Nullable Long seed,
-      @Nullable Path folder) {
-
-    /** A request for the usual trials, whose results are stored in the data directory. */
-    public Request(
-        Path directory, @Nullable Change change, @Nullable String from, @Nullable String to, @Nullable Path file,
-        int trials, int controls, @Nullable RestorePoint checkpoint, @Nullable SpikeFormat spikes, @Nullable Path recording) {
-      this(directory, change, from, to, file, trials, controls, checkpoint, spikes, recording, null, null);
-    }
-  }
-
   /**
    * The effect of one perturbation, which is reported as soon as it is known.
    *
@@ -131,55 +94,60 @@ public final class PerturbJob {
 
   private PerturbJob() {}
 
-  public static Result run(Request request, JobContext context) {
-    return run(request, request.recording() == null ? null : new RecordingFile(request.recording()), context);
+  public static Result run(PerturbRequest request, JobContext context) {
+    request.check();
+    return run(request, request.recording == null ? null : new RecordingFile(request.recording), context);
   }
 
   /** Runs as a step of a job that has opened the recording, which takes the place of that of the request. */
-  public static Result run(Request request, @Nullable RecordingFile recording, JobContext context) {
+  public static Result run(PerturbRequest request, @Nullable RecordingFile recording, JobContext context) {
     return context.run(reporter -> run(request, recording, plan(request, List.of(folderOf(request)), reporter), reporter));
   }
 
   /** Runs perturbations that {@link #plan} has returned. */
-  public static Result run(Request request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, JobContext context) {
+  public static Result run(
+      PerturbRequest request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, JobContext context) {
     return context.run(reporter -> run(request, recording, choices, reporter));
   }
 
   /** Names the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
-  public static List<PerturbationChoice> plan(Request request, List<Path> folders, Reporter reporter) {
+  public static List<PerturbationChoice> plan(PerturbRequest request, List<Path> folders, Reporter reporter) {
     List<PerturbationChoice> choices =
-        PerturbationNames.assign(RequestedPerturbations.of(request, StoredNetwork.in(request.directory())), folders);
-    OutputCheck check = TestJob.checkOfFolder(request.directory(), folderOf(request), reporter)
-        .reading(Stream.of(request.file(), request.recording()).filter(Objects::nonNull).toList());
+        PerturbationNames.assign(RequestedPerturbations.of(request, StoredNetwork.in(request.directory)), folders);
+    OutputCheck check = TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
+        .reading(Stream.of(request.perturbations, request.recording).filter(Objects::nonNull).toList());
     for (Path folder : folders) {
       for (PerturbationChoice choice : choices) {
         check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
-        if (request.spikes() != null) {
-          check.require(PerturbationResultsFile.folder(folder, choice), ResultFiles.spikes(request.spikes().fileName()));
+        if (request.spikes != null) {
+          check.require(
+              PerturbationResultsFile.folder(folder, choice), ResultFiles.spikes(SpikeFormat.parse(request.spikesFormat).fileName()));
         }
       }
-      if (request.file() != null) {
-        check.require(PerturbationResultsFile.scanFile(folder, request.file()), file -> PerturbationResultsFile.isScan(file, choices));
+      if (request.perturbations != null) {
+        check.require(
+            PerturbationResultsFile.scanFile(folder, request.perturbations), file -> PerturbationResultsFile.isScan(file, choices));
       }
     }
     return choices;
   }
 
-  private static Path folderOf(Request request) {
-    return Objects.requireNonNullElse(request.folder(), request.directory());
+  private static Path folderOf(PerturbRequest request) {
+    return Objects.requireNonNullElse(request.saveIn, request.directory);
   }
 
-  private static Result run(Request request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, Reporter reporter) {
-    Path path = request.directory();
+  private static Result run(
+      PerturbRequest request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, Reporter reporter) {
+    Path path = request.directory;
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials());
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
-    SpikeFormat spikes = request.spikes();
+    SpikeFormat spikes = request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat);
     PerturbationOptions options = new PerturbationOptions(
-        request.trials(), request.controls(), Checkpoints.chosen(directory, request.checkpoint()).orElse(null),
+        request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
         reporter.context().parallelism(),
-        spikes, request.seed(), request.folder());
+        spikes, request.seed, request.saveIn);
     Path folder = folderOf(request);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
@@ -212,8 +180,8 @@ public final class PerturbJob {
       });
       return measured;
     }, reporter.context());
-    if (request.file() != null) {
-      PerturbationResultsFile.writeScan(folder, request.file(), choices);
+    if (request.perturbations != null) {
+      PerturbationResultsFile.writeScan(folder, request.perturbations, choices);
     }
     effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
     effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);

@@ -15,13 +15,13 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.InitSources;
 import io.entrain.upgrade.EarlierRecordings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -183,8 +183,8 @@ final class RecordingValidator {
     Path directory = stored.path();
     Optional<Session> session = recording.sessionIfConverted();
     Provenance provenance = stored.provenance();
-    InitSources sources = Objects.requireNonNullElse(provenance.sources(), InitSources.GENERATED);
-    boolean someRows = sources.rows() != null;
+    InitSources sources = Objects.requireNonNullElse(provenance.sources(), new InitSources());
+    boolean someRows = sources.rows != null;
     Optional<RecordedTrials> trials = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     Optional<RecordedTrials> compared = session.map(known -> TrialEvents.describe(recording.path(), known));
     Content ofNetwork =
@@ -196,7 +196,7 @@ final class RecordingValidator {
         session.map(known -> content(known, compared.orElseThrow()))
             .orElseGet(() -> new Content(recorded.neurons(), List.of(), recorded.tasks(), List.of(), Optional.empty(), Double.NaN));
     Optional<String> reason =
-        difference(ofNetwork, sameTasks ? ofRecording : ofRecording.withoutTasks(), session.isPresent() && sources.neuronMap() == null);
+        difference(ofNetwork, sameTasks ? ofRecording : ofRecording.withoutTasks(), session.isPresent() && sources.neuronMap == null);
     if (reason.isEmpty() && session.isPresent()) {
       reason = otherSession(LearnedRecording.sessions(provenance), session.get(), fold);
     }

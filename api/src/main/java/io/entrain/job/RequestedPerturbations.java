@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.SafeText;
@@ -14,9 +15,11 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.PerturbRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,8 +31,8 @@ public final class RequestedPerturbations {
 
   private RequestedPerturbations() {}
 
-  public static List<PerturbationChoice> of(PerturbJob.Request request, StoredNetwork network) {
-    Checkpoints.requireUsable(network.path(), request.checkpoint());
+  public static List<PerturbationChoice> of(PerturbRequest request, StoredNetwork network) {
+    Checkpoints.requireUsable(network.path(), RestorePoint.ofOption(request.restore));
     List<PerturbationChoice> choices = read(request, RecordedTrials.in(network.path().resolve(ExperimentFiles.RATES)));
     choices.forEach(choice -> InferredSigns.requireMeaning(choice.change(), network));
     List<String> events = Stream.concat(times(request).flatMap(BETWEEN_WORDS::splitAsStream), changedEvents(choices)).distinct().toList();
@@ -39,27 +42,21 @@ public final class RequestedPerturbations {
     return choices;
   }
 
-  private static List<PerturbationChoice> read(PerturbJob.Request request, Optional<RecordedTrials> recorded) {
-    Change change = request.change();
-    Path file = request.file();
-    if (change != null && file == null) {
-      String from = PerturbationTimes.translate("`from`", request.from(), recorded);
-      return List.of(PerturbationChoice.of("", change, from, PerturbationTimes.translate("`to`", request.to(), recorded), recorded));
+  private static List<PerturbationChoice> read(PerturbRequest request, Optional<RecordedTrials> recorded) {
+    if (request.perturbations != null) {
+      return PerturbationFile.read(request.perturbations, recorded);
     }
-    if (change != null || file == null) {
-      throw new ConfigException("a perturbation needs either one change or a file with several");
-    }
-    if (request.from() != null || request.to() != null) {
-      throw new ConfigException("`from`, `to`: the file of `perturbations` has columns for them");
-    }
-    return PerturbationFile.read(file, recorded);
+    Map.Entry<String, String> option = request.change.given().entrySet().iterator().next();
+    String from = PerturbationTimes.translate("`from`", request.from, recorded);
+    String to = PerturbationTimes.translate("`to`", request.to, recorded);
+    return List.of(PerturbationChoice.of("", Change.parse(option.getKey(), option.getValue()), from, to, recorded));
   }
 
-  private static Stream<String> times(PerturbJob.Request request) {
-    if (request.file() == null) {
-      return Stream.of(request.from(), request.to()).filter(Objects::nonNull);
+  private static Stream<String> times(PerturbRequest request) {
+    if (request.perturbations == null) {
+      return Stream.of(request.from, request.to).filter(Objects::nonNull);
     }
-    AttributeTable table = AttributeCsv.readTexts(request.file());
+    AttributeTable table = AttributeCsv.readTexts(request.perturbations);
     return Stream.of("from", "to").filter(table::has).flatMap(column -> table.texts(column).stream());
   }
 

@@ -11,7 +11,6 @@ import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.initialisation.WiringOptions;
-import io.entrain.provenance.InitSources;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.FeedForwardSource;
 import io.entrain.recording.TableFile;
@@ -20,6 +19,7 @@ import io.entrain.recording.TargetSource.Activity;
 import io.entrain.recording.TargetSource.Rows;
 import io.entrain.recording.TargetSource.Sigma;
 import io.entrain.recording.TargetSource.TimeAxis;
+import io.entrain.request.InitSources;
 import io.entrain.session.format.EdgeFile;
 import java.io.File;
 import java.nio.file.Path;
@@ -45,27 +45,27 @@ public final class SourceResolver {
    */
   public static InitOptions resolve(InitSources sources) {
     SourceResolver resolver = new SourceResolver(sources);
-    if (sources.embed()) {
+    if (sources.embed) {
       resolver.requireEmbeddable();
     }
     return new InitOptions(
-        Objects.requireNonNullElse(sources.tasks(), resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
-        (long) Objects.requireNonNullElse(sources.stimulusLimit(), InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
-        new NeuronChoice(Optional.ofNullable(sources.trainOnly()), Optional.ofNullable(sources.holdOutNeurons()), sources.embed()),
+        Objects.requireNonNullElse(sources.tasks, resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
+        (long) Objects.requireNonNullElse(sources.stimulusLimit, InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
+        new NeuronChoice(Optional.ofNullable(sources.trainOnly), Optional.ofNullable(sources.holdOutNeurons), sources.embed),
         new WiringOptions(
-            Optional.ofNullable(sources.wiring()).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring()).map(EdgeFile::read),
-            Optional.ofNullable(sources.excitatory()), Optional.ofNullable(sources.connect())),
+            Optional.ofNullable(sources.wiring).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring).map(EdgeFile::read),
+            Optional.ofNullable(sources.excitatory), Optional.ofNullable(sources.connect)),
         GivenSettings.NONE);
   }
 
   private void requireEmbeddable() {
-    refuse("`embed`", sources.rates().isEmpty(), "applies to firing rates, but `rates` names no file");
+    refuse("`embed`", sources.rates.isEmpty(), "applies to firing rates, but `rates` names no file");
     String rule = "cannot be combined with `embed`, which chooses neurons and currents itself";
-    refuse("`neuron_map`", sources.neuronMap() != null, rule);
-    refuse("`excitatory`", sources.excitatory() != null, rule);
-    refuse("`static_wiring`", sources.staticWiring() != null, rule);
-    refuse("`sigma`", sources.sigma() != null, rule);
-    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+    refuse("`neuron_map`", sources.neuronMap != null, rule);
+    refuse("`excitatory`", sources.excitatory != null, rule);
+    refuse("`static_wiring`", sources.staticWiring != null, rule);
+    refuse("`sigma`", sources.sigma != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput, rule);
   }
 
   /** Refuses the sources that would choose what a method chooses itself, and a fold whose activity is also in the other ones. */
@@ -76,12 +76,12 @@ public final class SourceResolver {
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {
-    return sources.feedforwardRates().isEmpty()
+    return sources.feedforwardRates.isEmpty()
         ? null
         : new FeedForwardSource(
-            names("`feedforward_rates`", sources.feedforwardRates()).stream().map(SourceResolver::tableFile).toList(),
-            Optional.ofNullable(sources.timeAxis()).map(SourceResolver::timeAxis),
-            Optional.ofNullable(sources.rows()).map(SourceResolver::rows));
+            names("`feedforward_rates`", sources.feedforwardRates).stream().map(SourceResolver::tableFile).toList(),
+            Optional.ofNullable(sources.timeAxis).map(SourceResolver::timeAxis),
+            Optional.ofNullable(sources.rows).map(SourceResolver::rows));
   }
 
   /** A file, optionally with a dataset. The colon in {@code C:/data/rates.h5} belongs to the file. */
@@ -94,8 +94,8 @@ public final class SourceResolver {
   }
 
   private @Nullable TargetSource targets() {
-    boolean currents = !sources.targets().isEmpty();
-    boolean rates = !sources.rates().isEmpty();
+    boolean currents = !sources.targets.isEmpty();
+    boolean rates = !sources.rates.isEmpty();
     if (currents && rates) {
       throw new ConfigException("`targets` and `rates`: only one of them can be given");
     }
@@ -106,20 +106,20 @@ public final class SourceResolver {
     if (currents) {
       requireNothingForRates();
     }
-    refuse("`fold`", sources.fold() != null && sources.dataset() != null, "cannot be combined with `dataset`");
+    refuse("`fold`", sources.fold != null && sources.dataset != null, "cannot be combined with `dataset`");
     return new TargetSource(
-        rates ? new Activity.Rates(sigma(sources.sigma()), !sources.keepExternalInput()) : new Activity.Currents(),
-        (rates ? names("`rates`", sources.rates()) : names("`targets`", sources.targets())).stream().map(Path::of).toList(),
-        Optional.ofNullable(sources.fold()).map(ConvertedRecording::fold).or(() -> Optional.ofNullable(sources.dataset())),
-        Optional.ofNullable(sources.timeAxis()).map(SourceResolver::timeAxis),
-        Optional.ofNullable(sources.rows()).map(SourceResolver::rows),
-        Optional.ofNullable(sources.neuronMap()).map(DatasetReference::parse),
+        rates ? new Activity.Rates(sigma(sources.sigma), !sources.keepExternalInput) : new Activity.Currents(),
+        (rates ? names("`rates`", sources.rates) : names("`targets`", sources.targets)).stream().map(Path::of).toList(),
+        Optional.ofNullable(sources.fold).map(ConvertedRecording::fold).or(() -> Optional.ofNullable(sources.dataset)),
+        Optional.ofNullable(sources.timeAxis).map(SourceResolver::timeAxis),
+        Optional.ofNullable(sources.rows).map(SourceResolver::rows),
+        Optional.ofNullable(sources.neuronMap).map(DatasetReference::parse),
         chosenTasks());
   }
 
   /** The tasks to learn, from 0; empty: all. Without files, only their number counts. */
   private List<Integer> chosenTasks() {
-    String text = sources.itasks();
+    String text = sources.itasks;
     if (text == null) {
       return List.of();
     }
@@ -128,7 +128,7 @@ public final class SourceResolver {
         "`itasks` " + text, !numbers.stream().allMatch(number -> number.matches("[1-9]\\d{0,8}")),
         "must be tasks counted from 1, such as 3,1");
     refuse(
-        "`itasks`", !sources.feedforwardRates().isEmpty(),
+        "`itasks`", !sources.feedforwardRates.isEmpty(),
         "cannot be combined with `feedforward_rates`; give a file for each task instead");
     refuse(
         "`itasks`", sources.targetFiles().stream().anyMatch(file -> ConvertedRecording.session(file).isPresent()),
@@ -144,23 +144,23 @@ public final class SourceResolver {
 
   private void requireNothingElse() {
     String rule = "applies to target files, but neither `targets` nor `rates` names one";
-    refuse("`dataset`", sources.dataset() != null, rule);
-    if (sources.feedforwardRates().isEmpty()) {
-      refuse("`time_axis`", sources.timeAxis() != null, rule);
-      refuse("`rows`", sources.rows() != null, rule);
+    refuse("`dataset`", sources.dataset != null, rule);
+    if (sources.feedforwardRates.isEmpty()) {
+      refuse("`time_axis`", sources.timeAxis != null, rule);
+      refuse("`rows`", sources.rows != null, rule);
     }
-    refuse("`neuron_map`", sources.neuronMap() != null, rule);
-    refuse("`fold`", sources.fold() != null, rule);
-    refuse("`train_only`", sources.trainOnly() != null, rule);
-    refuse("`hold_out_neurons`", sources.holdOutNeurons() != null, rule);
-    refuse("`sigma`", sources.sigma() != null, rule);
-    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+    refuse("`neuron_map`", sources.neuronMap != null, rule);
+    refuse("`fold`", sources.fold != null, rule);
+    refuse("`train_only`", sources.trainOnly != null, rule);
+    refuse("`hold_out_neurons`", sources.holdOutNeurons != null, rule);
+    refuse("`sigma`", sources.sigma != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput, rule);
   }
 
   private void requireNothingForRates() {
     String rule = "applies to firing rates, but `targets` names files of currents; use `rates` for rates";
-    refuse("`sigma`", sources.sigma() != null, rule);
-    refuse("`keep_external_input`", sources.keepExternalInput(), rule);
+    refuse("`sigma`", sources.sigma != null, rule);
+    refuse("`keep_external_input`", sources.keepExternalInput, rule);
   }
 
   private static void refuse(String option, boolean given, String rule) {

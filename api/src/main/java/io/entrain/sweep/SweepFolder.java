@@ -9,10 +9,10 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Refits;
+import io.entrain.request.InitSources;
 import io.entrain.upgrade.EarlierParameters;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -71,7 +71,7 @@ public final class SweepFolder {
 
   /** Where files lie does not matter, so that directories can be moved. A converted recording is recognised by its checksum. */
   private static String byFileNames(InitSources sources) {
-    List<String> lines = sources.withFiles(Path.of(""), Path::getFileName).toLines();
+    List<String> lines = sources.withFiles(Path.of(""), Path::getFileName).flags();
     return lines.isEmpty() ? NO_SOURCES : String.join(" ", lines);
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.experiment.ExperimentFiles;
 import io.entrain.metrics.TestResultsFile;
-import io.entrain.provenance.InitSources;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
+import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.SmallExperiment;
 import io.entrain.training.TrainOptions;
@@ -25,7 +27,7 @@ class CancellationTest {
   @BeforeEach
   void initialise() throws IOException {
     new SmallExperiment(directory, "");
-    InitJob.run(InitJob.Request.of(directory, InitSources.GENERATED), JobContext.local(1, JobListener.NONE));
+    InitJob.run(InitRequest.of(directory, new InitSources()), JobContext.local(1, JobListener.NONE));
   }
 
   /** Cancels as soon as a step of this phase is done. */
@@ -48,7 +50,7 @@ class CancellationTest {
   void shouldKeepTheEarlierInitialisation() throws IOException {
     byte[] provenance = Files.readAllBytes(directory.resolve(ExperimentFiles.PROVENANCE));
     byte[] targets = Files.readAllBytes(directory.resolve(ExperimentFiles.TARGETS));
-    assertThatThrownBy(() -> InitJob.run(InitJob.Request.of(directory, InitSources.generated(2)), cancelling("initial pass")))
+    assertThatThrownBy(() -> InitJob.run(InitRequest.of(directory, InitSources.generated(2)), cancelling("initial pass")))
         .isInstanceOf(CancellationException.class);
     assertThat(directory.resolve(ExperimentFiles.PROVENANCE)).hasBinaryContent(provenance);
     assertThat(directory.resolve(ExperimentFiles.TARGETS)).hasBinaryContent(targets);
@@ -65,7 +67,7 @@ class CancellationTest {
 
   @Test
   void shouldWriteNoResultsOfATest() {
-    assertThatThrownBy(() -> TestJob.run(new TestJob.Request(directory, 5, null, null, null), cancelling("trials")))
+    assertThatThrownBy(() -> TestJob.run(TestRequest.of(directory, 5), cancelling("trials")))
         .isInstanceOf(CancellationException.class);
     assertThat(directory.resolve(TestResultsFile.NAME)).doesNotExist();
   }

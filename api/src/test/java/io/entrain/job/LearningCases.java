@@ -1,7 +1,9 @@
 package io.entrain.job;
 
-import io.entrain.fit.FitSpec;
+import static picocli.CommandLine.populateCommand;
+
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.request.FitSpec;
 import java.util.List;
 import java.util.Map;
 
@@ -71,12 +73,14 @@ final class LearningCases {
   record Fit(FitSpec spec, double minScore) {}
 
   static final List<Fit> FITS = List.of(
-      new Fit(FitSpec.DEFAULT.withFold(2).withSeed(2L).withLoops(40), 0.8),
-      new Fit(FitSpec.DEFAULT.withInputs(Inputs.PULSES), 0.8),
-      new Fit(FitSpec.DEFAULT.withInputs(Inputs.CUES), 0.6),
-      new Fit(new FitSpec(null, Inputs.CUES, List.of(), List.of(), null, true, null, null, List.of()), 0.6),
-      new Fit(new FitSpec(null, null, List.of("tone", "go"), List.of(), "type == \"exc\"", false, null, null, List.of()), 0.8),
-      new Fit(new FitSpec(null, Inputs.TILED, List.of(), List.of(), null, true, null, null, List.of("plastic_wiring.sign = dale")), 0.8));
+      new Fit(new FitSpec().withFold(2).withSeed(2L).withLoops(40), 0.8),
+      new Fit(new FitSpec().withInputs(Inputs.PULSES), 0.8),
+      new Fit(new FitSpec().withInputs(Inputs.CUES), 0.6),
+      new Fit(populateCommand(new FitSpec(), "--no-couplings").withInputs(Inputs.CUES), 0.6),
+      new Fit(populateCommand(new FitSpec(), "--events=tone,go", "--excitatory=type == \"exc\""), 0.8),
+      new Fit(
+          populateCommand(new FitSpec(), "--no-couplings").withInputs(Inputs.TILED).withSettings(List.of("plastic_wiring.sign = dale")),
+          0.8));
 
   /** Why a parameter, an option of a fit or an example has no row. */
   static final Map<String, String> EXEMPT = Map.ofEntries(

@@ -7,8 +7,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.config.catalog.ParameterCatalog;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.request.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,11 +27,11 @@ class LearningCasesTest {
 
   @Test
   void shouldHaveARowOrAnExemptionForEachOptionOfAFit() {
-    ObjectNode usual = Json.of(FitSpec.DEFAULT);
+    ObjectNode usual = Json.of(new FitSpec());
     Stream<String> unused = usual.propertyStream().map(Map.Entry::getKey)
         .filter(key -> LearningCases.FITS.stream().allMatch(fit -> Json.of(fit.spec()).get(key).equals(usual.get(key))));
     Stream<String> inputs = Stream.of(Inputs.values())
-        .filter(kind -> LearningCases.FITS.stream().noneMatch(fit -> fit.spec().inputs() == kind)).map(kind -> "inputs " + kind.text());
+        .filter(kind -> LearningCases.FITS.stream().noneMatch(fit -> fit.spec().inputs == kind)).map(kind -> "inputs " + kind.text());
     assertThat(Stream.concat(unused, inputs)).isSubsetOf(LearningCases.EXEMPT.keySet());
   }
 

@@ -2,17 +2,21 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.Entrain;
 import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.fit.FitSpec;
 import io.entrain.job.fit.FitJob;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.provenance.InitSources;
+import io.entrain.request.AnalyseRequest;
+import io.entrain.request.CompareRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
+import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.TestOptions;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -40,11 +44,11 @@ class OptionsLearnIT {
 
   private InitJob.Result initialise(String parameters, InitSources sources) throws IOException {
     Files.writeString(directory.resolve(ConfigLoader.FILE_NAME), parameters);
-    return InitJob.run(InitJob.Request.of(directory, sources), context);
+    return InitJob.run(InitRequest.of(directory, sources), context);
   }
 
   private InitJob.Result initialise(String settings) throws IOException {
-    return initialise(LearningCases.NETWORK + settings, InitSources.GENERATED);
+    return initialise(LearningCases.NETWORK + settings, new InitSources());
   }
 
   private TrainJob.Result train(int loops) {
@@ -109,7 +113,7 @@ class OptionsLearnIT {
       }
     }
     int tasks = example.equals("two-tasks") ? 2 : 1;
-    assertThat(InitJob.run(InitJob.Request.of(directory, InitSources.generated(tasks)), context).warnings()).isEmpty();
+    assertThat(InitJob.run(InitRequest.of(directory, InitSources.generated(tasks)), context).warnings()).isEmpty();
     assertLearns(tasks * LOOPS);
   }
 
@@ -122,8 +126,8 @@ class OptionsLearnIT {
   @ParameterizedTest
   @FieldSource("io.entrain.job.LearningCases#FITS")
   void shouldFitARecording(LearningCases.Fit fit) {
-    FitSpec spec = fit.spec().seed() == null ? fit.spec().withSeed(1L) : fit.spec();
-    FitJob.Result result = FitJob.run(new FitJob.Request(directory, recording(), spec), context);
+    FitSpec spec = fit.spec().seed == null ? fit.spec().withSeed(1L) : fit.spec();
+    FitJob.Result result = FitJob.run(FitRequest.of(directory, recording(), spec), context);
     assertThat(result.evaluation().orElseThrow().comparison().orElseThrow().results().score().explained().value())
         .isGreaterThan(fit.minScore());
   }
@@ -136,18 +140,20 @@ class OptionsLearnIT {
         stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms
         """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
     train(60);
-    TestJob.run(new TestJob.Request(directory, 60, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), context);
+    TestJob.run(populateCommand(new TestRequest(), directory.toString(), "-n=60", "--spikes=all"), context);
     assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(4).allSatisfy(score -> {
       assertThat(score.neurons()).isEqualTo(100);
       assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(12));
       assertThat(score.explainedAroundMean()).isGreaterThan(0.45);
     });
-    CompareJob.Result heldOut = CompareJob.run(new CompareJob.Request(directory, recording, 100, null, null), context);
+    CompareJob.Result heldOut =
+        CompareJob.run(populateCommand(new CompareRequest(), directory.toString(), recording.toString(), "--bin=100"), context);
     assertThat(heldOut.heldOutFold()).isEqualTo(1);
     assertThat(heldOut.results().score().neuronCount()).isEqualTo(100);
     assertThat(heldOut.results().score().explained().value()).isGreaterThan(0.5);
     assertThat(
-        AnalyseJob.run(new AnalyseJob.Request(List.of(directory), 40, "area", null), context).networks().getFirst().analysis().components())
+        AnalyseJob.run(populateCommand(new AnalyseRequest(), directory.toString(), "-n=40"), context).networks().getFirst().analysis()
+            .components())
         .hasSize(8).filteredOn(each -> each.population().equals("trained")).allMatch(each -> each.correlations()[0] > 0.8);
     PerturbationEffect silenced = Entrain.open(directory).perturb(Perturbation.silence("50%").between("-300ms", "0ms").trials(4));
     assertThat(silenced.recovery()).as("the inputs restore the condition").isNaN();

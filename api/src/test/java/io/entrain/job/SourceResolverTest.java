@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.initialisation.InitOptions;
-import io.entrain.provenance.InitSources;
 import io.entrain.recording.FeedForwardSource;
 import io.entrain.recording.TableFile;
 import io.entrain.recording.TargetSource;
+import io.entrain.request.InitSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

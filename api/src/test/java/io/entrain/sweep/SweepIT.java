@@ -2,6 +2,7 @@ package io.entrain.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.Entrain;
 import io.entrain.SweepEntry;
@@ -15,9 +16,10 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.parallel.ProgressListener;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.request.InitSources;
+import io.entrain.request.SweepRequest;
 import io.entrain.sweep.NetworkResult.State;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
@@ -38,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class SweepIT {
-  private static final Provenance GENERATED = Provenance.of(InitSources.GENERATED, null, null);
+  private static final Provenance GENERATED = Provenance.of(new InitSources(), null, null);
   private static final SweepListener SILENT = new SweepListener() {};
 
   @TempDir
@@ -178,7 +180,7 @@ class SweepIT {
       trained.add(request.directory());
       return JobContext.Trainer.LOCAL.train(request, backend, threads, listener);
     };
-    SweepJob.Request request = new SweepJob.Request(data, List.of(SweptParameter.seeds(2)), 2, 2, null, false);
+    SweepRequest request = populateCommand(new SweepRequest(), data.toString(), "--seeds=2", "-n=2", "--ntrials=2");
     SweepJob.run(request, new JobContext(1, null, trainer, JobListener.NONE));
     assertThat(trained).containsExactly(data.resolve("sweep/seed=1"), data.resolve("sweep/seed=2"));
   }

@@ -12,35 +12,38 @@ import io.entrain.cli.cluster.OperationCommand;
 import io.entrain.cli.cluster.PriorityCommand;
 import io.entrain.cli.cluster.ShowCommands;
 import io.entrain.cli.cluster.SubmitCommand;
-import io.entrain.cli.command.AnalyseCommand;
-import io.entrain.cli.command.CompareCommand;
-import io.entrain.cli.command.ConvertCommand;
-import io.entrain.cli.command.CrossValidateCommand;
 import io.entrain.cli.command.DevicesCommand;
 import io.entrain.cli.command.ExampleCommand;
-import io.entrain.cli.command.ExportCommand;
-import io.entrain.cli.command.FitCommand;
-import io.entrain.cli.command.ImportCommand;
-import io.entrain.cli.command.InitCommand;
-import io.entrain.cli.command.InspectCommand;
+import io.entrain.cli.command.JobCommand;
 import io.entrain.cli.command.PageCommand;
 import io.entrain.cli.command.ParamCommand;
-import io.entrain.cli.command.PerturbCommand;
 import io.entrain.cli.command.PlanCommand;
 import io.entrain.cli.command.PlotCommand;
 import io.entrain.cli.command.QuickstartCommand;
 import io.entrain.cli.command.ReportCommand;
-import io.entrain.cli.command.ResultsCommand;
 import io.entrain.cli.command.ShellCommand;
 import io.entrain.cli.command.SweepCommand;
-import io.entrain.cli.command.TestCommand;
 import io.entrain.cli.command.TrainCommand;
 import io.entrain.cli.command.VerifyCommand;
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Logging;
 import io.entrain.provenance.Release;
-import java.util.HashMap;
+import io.entrain.request.AnalyseRequest;
+import io.entrain.request.CompareRequest;
+import io.entrain.request.ConvertRequest;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.ExportRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.ImportRequest;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InspectRequest;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.ReportRequest;
+import io.entrain.request.Request;
+import io.entrain.request.ResultsRequest;
+import io.entrain.request.SweepRequest;
+import io.entrain.request.TestRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -80,12 +83,12 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Fit a recording", QuickstartCommand.class, InspectCommand.class, ConvertCommand.class, FitCommand.class,
-              CrossValidateCommand.class, PerturbCommand.class, ReportCommand.class),
+              "Fit a recording", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
+              CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
-              "Work step by step", PlanCommand.class, InitCommand.class, TrainCommand.class, TestCommand.class, CompareCommand.class,
-              AnalyseCommand.class, SweepCommand.class, PlotCommand.class, PageCommand.class, ExportCommand.class, ImportCommand.class,
-              ResultsCommand.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
+              "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
+              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, ExportRequest.class, ImportRequest.class,
+              ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),
           new Group(
@@ -142,21 +145,37 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
    */
   static CommandLine line(Map<String, String> environment, String[] args) {
     return GROUPS.stream().flatMap(group -> group.commands.stream())
-        .filter(command -> args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+        .filter(command -> args.length > 0 && name(command).equals(args[0]))
         .filter(command -> command != Completion.class).findFirst() // which lists all others
         .map(command -> line(environment, List.of(command))).orElseGet(() -> line(environment));
+  }
+
+  private static String name(Class<?> command) {
+    return command.getAnnotation(Command.class).name();
   }
 
   private static CommandLine line(Map<String, String> environment, List<Class<?>> commands) {
     CommandLine line = new CommandLine(new EntrainCommand(environment));
     for (Class<?> type : commands) {
-      CommandLine command = new CommandLine(type);
+      CommandLine command = command(type);
       complete(command.getCommandSpec());
       line.addSubcommand(command);
     }
     line.addSubcommand(new ShowHelp());
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, false));
     return line;
+  }
+
+  /** {@code type}: a command or a request. */
+  private static CommandLine command(Class<?> type) {
+    if (type == ReportRequest.class) {
+      return new CommandLine(new ReportCommand());
+    } else if (type == SweepRequest.class) {
+      return new SweepCommand().line();
+    }
+    return Request.class.isAssignableFrom(type)
+        ? new JobCommand(Request.create(type.asSubclass(Request.class))).line()
+        : new CommandLine(type);
   }
 
   /** Adds what all commands have in common. */
@@ -184,34 +203,32 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
 
   /** {@code all}: whether each command is described, and not only those of the main path. */
   private static String commandList(Help help, boolean all) {
-    Map<Object, Help> commands = new HashMap<>();
-    help.subcommands().values().forEach(command -> commands.put(command.commandSpec().userObject().getClass(), command));
     StringBuilder text = new StringBuilder();
     for (Group group : GROUPS) {
-      List<Help> members = group.commands.stream().map(commands::get).toList();
+      List<CommandSpec> members = group.commands.stream().map(EntrainCommand::name).map(help.commandSpec().subcommands()::get)
+          .map(CommandLine::getCommandSpec).toList();
       text.append(String.format("%n%s:%n", group.title))
           .append(all || group.equals(GROUPS.getFirst()) ? table(help, members) : names(help, members));
     }
     return text.toString();
   }
 
-  private static TextTable names(Help help, List<Help> commands) {
+  private static TextTable names(Help help, List<CommandSpec> commands) {
     TextTable table =
         TextTable.forColumns(help.colorScheme(), new Column(help.commandSpec().usageMessage().width(), INDENT, Overflow.WRAP));
     table.indentWrappedLines = 0;
-    table.addRowValues(commands.stream().map(command -> command.commandSpec().name()).collect(Collectors.joining(", ")));
+    table.addRowValues(commands.stream().map(CommandSpec::name).collect(Collectors.joining(", ")));
     return table;
   }
 
-  private static TextTable table(Help help, List<Help> commands) {
+  private static TextTable table(Help help, List<CommandSpec> commands) {
     int width = help.commandSpec().usageMessage().width();
     TextTable table =
         TextTable.forColumns(
             help.colorScheme(),
             new Column(NAME_WIDTH, INDENT, Overflow.SPAN),
             new Column(width - NAME_WIDTH, INDENT, Overflow.WRAP));
-    for (Help command : commands) {
-      CommandSpec spec = command.commandSpec();
+    for (CommandSpec spec : commands) {
       table.addRowValues(help.colorScheme().commandText(spec.name()), help.colorScheme().text(spec.usageMessage().description()[0]));
     }
     return table;

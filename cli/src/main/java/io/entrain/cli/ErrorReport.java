@@ -1,6 +1,5 @@
 package io.entrain.cli;
 
-import io.entrain.cli.command.PerturbCommand;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Screen;
 import io.entrain.client.ControlException;
@@ -15,6 +14,7 @@ import io.entrain.files.StorageException;
 import io.entrain.job.FailedFitException;
 import io.entrain.learning.DivergenceException;
 import io.entrain.plot.FigureException;
+import io.entrain.request.PerturbRequest;
 import io.entrain.simulation.DeviceFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -47,7 +47,7 @@ final class ErrorReport {
   }
 
   private static boolean perturbs(UnmatchedArgumentException e) {
-    CommandSpec perturb = CommandSpec.forAnnotatedObject(PerturbCommand.class);
+    CommandSpec perturb = CommandSpec.forAnnotatedObject(PerturbRequest.class);
     return e.getUnmatched().stream().anyMatch(word -> perturb.optionsMap().containsKey(word.replaceFirst("=.*", "")));
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * {@snippet :
  * ClusterClient cluster = ClusterClient.connect(List.of(URI.create("http://127.0.0.1:25580")), Path.of("my.token"), null);
- * ClusterRun run = cluster.submit("study", new Job.CrossValidate("session.h5", FitSpec.DEFAULT, null), Submission.DEFAULT);
+ * ClusterRun run = cluster.submit("study", Job.Fit.of("session.h5"), Submission.DEFAULT);
  * JobResult scores = run.awaitResult();
  * run.fetch(Path.of("study"));
  * }

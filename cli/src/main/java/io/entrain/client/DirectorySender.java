@@ -2,7 +2,6 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
-import io.entrain.cluster.run.Job;
 import io.entrain.cluster.transfer.CheckpointHistory;
 import io.entrain.cluster.transfer.CheckpointHistory.Weights;
 import io.entrain.cluster.transfer.DirectoryMerge;
@@ -18,6 +17,7 @@ import io.entrain.files.PortablePaths;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
 import io.entrain.job.fit.DirectoryIdentity;
+import io.entrain.request.FitSpec;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,13 +105,13 @@ public final class DirectorySender {
    * As {@link #provide}, for a directory that a fit may create. If the nodes lack the recording, the directory is created with the
    * recording in it, so that it is complete when it is fetched.
    */
-  String provideForFit(String typed, @Nullable String as, Job.OfRecording job) {
+  String provideForFit(String typed, @Nullable String as, Path recordingFile, FitSpec spec) {
     String given = portable(typed);
     if (local(given).isPresent()) {
       return provide(given, as, true);
     }
-    String recording = portable(job.recording());
-    String options = Sha256.fingerprint(Json.of(job.spec().withLoops(null)).toString());
+    String recording = PortablePaths.text(recordingFile);
+    String options = Sha256.fingerprint(Json.of(spec.withLoops(null)).toString());
     String name = as == null ? lastName(given) : as;
     Optional<String> held =
         held(recording, name).filter(file -> !isSharedCopy(file, recording) || isOnCluster(as == null ? given : as));

@@ -10,8 +10,14 @@ import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.config.ConfigException;
 import io.entrain.job.fit.DirectoryIdentity;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.Submittable;
+import io.entrain.request.SweepRequest;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -42,16 +48,19 @@ public final class JobSubmitter {
   public JsonNode submit(String directory, Job job, Submission submission) {
     String key = key(submission);
     Optional<Path> local = DirectorySender.local(directory);
-    String name = switch (job) {
-      case Job.OfRecording fit -> sender.provideForFit(directory, submission.as(), fit);
-      case Job.Init _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
-      case Job.Sweep _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
-      default -> sender.provide(directory, submission.as(), job instanceof Job.Init);
+    Submittable request = job.in(Path.of(""));
+    request.check();
+    String name = switch (request) {
+      case FitRequest fit -> sender.provideForFit(directory, submission.as(), fit.recording, fit.spec);
+      case CrossValidateRequest all -> sender.provideForFit(directory, submission.as(), all.recording, all.spec());
+      case InitRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
+      case SweepRequest _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
+      default -> sender.provide(directory, submission.as(), request instanceof InitRequest);
     };
-    Job complete = job instanceof Job.Perturb perturb && perturb.recording() == null
-        ? local.flatMap(JobSubmitter::learnedRecording).map(file -> perturb.withRecording(file.toString())).orElse(perturb)
-        : job;
-    return post(name, RunOptions.of(complete.withFiles(file -> sender.provideFile(file, name))).toJson(), submission, key);
+    if (request instanceof PerturbRequest perturb && perturb.recording == null) {
+      perturb.recording = local.flatMap(JobSubmitter::learnedRecording).orElse(null);
+    }
+    return post(name, RunOptions.of(Job.of(request).withFiles(file -> sender.provideFile(file, name))).toJson(), submission, key);
   }
 
   /** As the other method, for settings as the control API takes them: those of a training, or a job. */

@@ -103,7 +103,8 @@ class FitCommandIT {
 
   /** The window of the session begins 500 ms before the tone. */
   private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
-    CommandRun run = CommandRun.of("perturb", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
+    CommandRun run =
+        CommandRun.of("perturb", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
     assertThat(run.out()).as(run.err()).contains("task #1: side = left", "IN THE BRAIN").doesNotContain("excitatory");
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");

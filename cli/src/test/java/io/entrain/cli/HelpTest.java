@@ -46,7 +46,7 @@ class HelpTest {
     assertThat(
         EntrainCommand.line(Map.of()).getSubcommands().values().stream()
             .flatMap(line -> line.getCommandSpec().optionsMap().keySet().stream()))
-        .containsAll(OptionNames.ALL.stream().map(name -> Screen.withFlags("`" + name + "`")).toList());
+        .containsAll(OptionNames.all().stream().map(name -> Screen.withFlags("`" + name + "`")).toList());
   }
 
   @Test
@@ -61,7 +61,7 @@ class HelpTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"train, How long:, --nloops", "init, Parameters:, --set", "convert, Trials and units:, --align"})
+  @CsvSource({"train, Main options:, --nloops", "init, Main options:, --set", "convert, Trials and units:, --align"})
   void shouldBeginWithWhatPeopleUseFirst(String command, String section, String option) {
     String help = CommandRun.of(command, "--help").out();
     List<String> options = help.lines().filter(line -> line.matches(" {2,6}(-\\w, )?--.*")).toList();
@@ -109,7 +109,7 @@ class HelpTest {
       assertThat(lines)
           .noneMatch(
               line -> line.contains(" io.entrain.")
-                  && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|cluster\\.run\\.Job |fit\\.FitSpec ).*"));
+                  && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|request\\.|fit\\.method\\.RecordedNetwork\\$Inputs ).*"));
     }
   }
 }

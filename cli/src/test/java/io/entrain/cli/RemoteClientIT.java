@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.cli.output.ExitCode;
 import io.entrain.client.ClusterClient;
@@ -12,6 +13,8 @@ import io.entrain.cluster.run.Job;
 import io.entrain.cluster.transfer.CheckpointHistory;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.Parts;
+import io.entrain.request.InitRequest;
+import io.entrain.request.TestRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -201,8 +204,8 @@ class RemoteClientIT {
     String blocking = anna("submit", initialised("blocking"), "-n", 100_000).out().split(" ", 3)[1];
     ClusterClient cluster = ClusterClient.connect(List.of(node.address()), node.token("anna"), null);
     String data = initialised("waiting").toString();
-    ClusterRun init = cluster.submit(data, new Job.Init(List.of(), List.of(), null, null), Submission.DEFAULT);
-    ClusterRun test = cluster.submit(data, new Job.Test(1, null, null, null, null, true, null), Submission.DEFAULT);
+    ClusterRun init = cluster.submit(data, Job.of(populateCommand(new InitRequest(), "net")), Submission.DEFAULT);
+    ClusterRun test = cluster.submit(data, Job.of(populateCommand(new TestRequest(), "net", "-n=1", "--no-plot")), Submission.DEFAULT);
     init.cancel();
     assertThatThrownBy(test::awaitResult).hasMessageContaining("it has waited for run " + init.id() + ", which is cancelled");
     cluster.run(blocking).cancel();

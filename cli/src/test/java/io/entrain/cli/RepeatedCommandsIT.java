@@ -1,17 +1,20 @@
 package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.transfer.FileTree;
-import io.entrain.fit.FitSpec;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.sweep.SweptParameter;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.SweepRequest;
 import io.entrain.training.FewTrials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +48,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(FewTrials.class)
 class RepeatedCommandsIT {
   private static final int LOOPS = 4;
-  private static final FitSpec SPEC = new FitSpec(null, null, List.of(), List.of(), null, true, LOOPS, 7L, List.of("penlambda=5"));
+  private static final FitSpec SPEC =
+      populateCommand(new FitSpec(), "--no-couplings").withLoops(LOOPS).withSeed(7L).withSettings(List.of("penlambda=5"));
   private static final String EQUAL_FIT = "-n|4|--no-couplings|--seed=7|--inputs=tiled|--set|penlambda = 5.0";
 
   /** The files that each run of a cluster changes, also one that fails. */
@@ -161,11 +165,13 @@ class RepeatedCommandsIT {
     });
     Path directory = stored(kind, state);
     switch (kind) {
-      case FIT -> FitJob.run(new FitJob.Request(directory, recording, SPEC), context);
-      case STUDY -> CrossValidationJob.run(new CrossValidationJob.Request(directory, recording, SPEC, null), context);
+      case FIT -> FitJob.run(FitRequest.of(directory, recording, SPEC), context);
+      case STUDY -> CrossValidationJob.run(CrossValidateRequest.of(directory, recording, SPEC, null), context);
       case SWEEP ->
           SweepJob
-              .run(new SweepJob.Request(TinyNetwork.in(directory, ""), List.of(SweptParameter.seeds(2)), LOOPS, 2, null, false), context);
+              .run(
+                  populateCommand(new SweepRequest(), TinyNetwork.in(directory, "").toString(), "--seeds=2", "-n=" + LOOPS, "--ntrials=2"),
+                  context);
     }
     assertThat(Files.exists(directory.resolve(kind.result))).isEqualTo(state == State.COMPLETE);
   }
@@ -331,8 +337,8 @@ class RepeatedCommandsIT {
         return true;
       }
     });
-    assertThat(CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC, null), stopped).complete()).isTrue();
-    assertThat(CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC, 2), stopped).complete()).isFalse();
+    assertThat(CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC, null), stopped).complete()).isTrue();
+    assertThat(CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC, 2), stopped).complete()).isFalse();
     assertThat(CommandRun.succeed("results", study)).containsPattern("cross-validation.csv.* current");
     assertThat(study.resolve("cross-validation.json")).exists();
     assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "--inputs=cues"))).contains("this value: tiled");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -13,22 +14,26 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import io.entrain.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Converts records to JSON and back. Names are in snake case, as in the control API, and constants of enums in lower case. Paths and
  * durations are texts. NaN and infinite numbers become null.
  */
 public final class Json {
-  private static final ObjectMapper MAPPER =
+  private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(
               new SimpleModule().addSerializer(Double.class, new FiniteNumbers()).addSerializer(double.class, new FiniteNumbers())
@@ -82,6 +87,30 @@ public final class Json {
    */
   public static <T> T read(JsonNode json, Class<T> type) {
     return MAPPER.convertValue(json, type);
+  }
+
+  /**
+   * As {@link #read}, for what a client has sent: no value is converted to another type.
+   *
+   * @throws ConfigException if a field is unknown, or its value is invalid. The message begins with the field
+   */
+  public static <T> T readStrictly(JsonNode json, Class<T> type) {
+    try {
+      return Strict.MAPPER.treeToValue(json, type);
+    } catch (JsonMappingException e) {
+      String field = e.getPath().stream().map(JsonMappingException.Reference::getFieldName).filter(Objects::nonNull)
+          .collect(Collectors.joining("."));
+      String problem = e instanceof UnrecognizedPropertyException ? ": unknown field" : ": has a value of another type";
+      throw e.getCause() instanceof ConfigException invalid ? invalid : new ConfigException(SafeText.printable(field) + problem, e);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
+  /** Only clusters need this mapper. */
+  private static final class Strict {
+    static final JsonMapper MAPPER = Json.MAPPER.rebuild().disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT, DeserializationFeature.UNWRAP_SINGLE_VALUE_ARRAYS).build();
   }
 
   /** Indented text with the same line ends on all systems, and without one at its end. */

@@ -8,12 +8,10 @@ import io.entrain.config.expression.Quantity;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.experiment.ChoosableNeurons;
-import io.entrain.files.SafeText;
 import io.entrain.recording.RecordedTrials;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,14 +58,6 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
   public sealed interface Change permits Change.Silence, Change.Drive, Change.Cut, InputChange {
     /** Names of the options of the command line, without dashes, and of the columns of {@link PerturbationFile}. */
     List<String> KINDS = List.of("silence", "drive", "cut", "shift", "strength", "mix");
-
-    /** The change that one such option with its value describes; null if there is none. */
-    static @Nullable Change ofOption(Map<String, String> option) {
-      if (!KINDS.containsAll(option.keySet())) {
-        throw new ConfigException("change = " + SafeText.printable(option.toString()) + ": must be one of " + KINDS);
-      }
-      return option.entrySet().stream().map(change -> parse(change.getKey(), change.getValue())).findFirst().orElse(null);
-    }
 
     /** Reads the value of such an option. */
     static Change parse(String kind, String text) {

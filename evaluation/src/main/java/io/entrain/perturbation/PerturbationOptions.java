@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record PerturbationOptions(
     int trials, int controls, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeFormat spikes, @Nullable Long seed,
     @Nullable Path folder) {
-  /** Number of pairs if the user does not say how many. */
-  public static final int TRIALS = 20;
-
   public PerturbationOptions {
     if (trials < 2) {
       throw new ConfigException("trials = " + trials + ": a perturbation needs at least 2, for the standard errors");

@@ -3,6 +3,7 @@ package io.entrain.fit;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitMethod;
@@ -18,12 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the settings of a user before rates and couplings are estimated. The parameter file will depend on these estimates, so the
  * settings are tried with the files of two extreme outcomes. Only a problem that both have is certain; others are found with the real file.
  */
-public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path directory) {
+public record SettingsCheck(GivenSettings settings, FitMethod method, @Nullable Integer hidden, DesignOverrides overrides, Path directory) {
   private static final float RATE_HZ = 5;
 
   /**
@@ -32,7 +34,7 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
    * @throws ConfigException if they would be refused whatever the estimates are
    */
   public void run(EstimatedRates recorded) {
-    if (spec.settings().lines().stream().allMatch(line -> line.matches("seed\\s*=\\s*-?\\d+"))) {
+    if (settings.lines().stream().allMatch(line -> line.matches("seed\\s*=\\s*-?\\d+"))) {
       return;
     }
     List<EstimatedRates> resolutions = resolutions(recorded);
@@ -79,8 +81,8 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
 
   private List<String> problems(Extreme rates, List<EstimatedRates> resolutions) {
     try {
-      String text = FitTiming.addTo(parameters(rates), rates, spec.settings(), directory, overrides);
-      requireSuitable(ConfigLoader.preview(text, spec.settings(), directory).experiment(), resolutions);
+      String text = FitTiming.addTo(parameters(rates), rates, settings, directory, overrides);
+      requireSuitable(ConfigLoader.preview(text, settings, directory).experiment(), resolutions);
       return List.of();
     } catch (ConfigException e) {
       return e.getMessage().lines().toList();
@@ -89,8 +91,7 @@ public record SettingsCheck(FitSpec spec, DesignOverrides overrides, Path direct
 
   private String parameters(Extreme rates) {
     OptionalInt excitatory = OptionalInt.of(rates.fast ? rates.neurons - 1 : 1);
-    return RecordedNetwork.method(spec.inputs())
-        .parameters(new NetworkRequest(rates, Optional.empty(), excitatory, spec.hidden(), overrides));
+    return method.parameters(new NetworkRequest(rates, Optional.empty(), excitatory, hidden, overrides));
   }
 
   /** Rates that are constant, or that are {@code fast}: they change with every row, and tell the task from the beginning. */

@@ -1,6 +1,7 @@
 package io.entrain.gpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
@@ -11,7 +12,6 @@ import io.entrain.cluster.training.ActorTrainer;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
@@ -20,9 +20,12 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitJob;
-import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.ptx.PtxDriver;
 import io.entrain.ptx.Work;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.simulation.Backend;
 import io.entrain.training.FewTrials;
 import io.entrain.training.LoopSummary;
@@ -51,9 +54,8 @@ class FitOnGpuIT {
   private static final int DURATION_MS = 160;
   private static final double TAU_MS = 10;
   /** Short trials with few time steps, because the interpreter is slow. */
-  private static final FitSpec SPEC = new FitSpec(
-      1, null, List.of(), List.of(), null, false, 2, 7L,
-      List.of("dt = 1 ms", "stim_on = 0 ms", "stim_off = 10 ms", "u0_skip_time = 10 ms"));
+  private static final FitSpec SPEC = new FitSpec().withFold(1).withLoops(2).withSeed(7L)
+      .withSettings(List.of("dt = 1 ms", "stim_on = 0 ms", "stim_off = 10 ms", "u0_skip_time = 10 ms"));
 
   /** The bounds include the creation of the network and its checkpoint. */
   private static final double MAX_WAITS_PER_STEP = 0.04;
@@ -97,8 +99,8 @@ class FitOnGpuIT {
     return Entrain.open(directory).learningCurve().loops().stream().map(LearningCurve.Loop::digest).toList();
   }
 
-  private static PerturbJob.Request silence(Path network) {
-    return new PerturbJob.Request(network, new Change.Silence("50%"), null, null, null, 2, 0, null, null, null);
+  private static PerturbRequest silence(Path network) {
+    return populateCommand(new PerturbRequest(), network.toString(), "--silence=50%", "-n=2");
   }
 
   private static byte[] perturbed(Path network, JobContext context) throws IOException {
@@ -114,12 +116,12 @@ class FitOnGpuIT {
   void shouldRarelyWaitOrCopyForAFittedNetwork() throws IOException {
     Path network = folder.resolve("network");
     FitSpec spec = SPEC.withSettings(List.of("stim_on = 0 ms", "stim_off = 60 ms", "u0_skip_time = 10 ms"));
-    FitJob.run(new FitJob.Request(network, recording(20, ConvertOptions.defaults()), spec), JobContext.local(1, JobListener.NONE));
+    FitJob.run(FitRequest.of(network, recording(20, ConvertOptions.defaults()), spec), JobContext.local(1, JobListener.NONE));
     ExperimentConfig config = ConfigLoader.load(network).experiment();
     assertThat(config.population().feedForward()).isPositive();
     int steps = 4 * config.time().steps();
 
-    TestJob.Request test = new TestJob.Request(network, 4, null, null, null);
+    TestRequest test = TestRequest.of(network, 4);
     assertFewCalls("test", steps, context -> Files.readAllBytes(TestJob.run(test, context).files().getFirst()));
     assertFewCalls("perturb", steps, context -> perturbed(network, context));
     TrainJob.Request train = new TrainJob.Request(network, TrainOptions.ofLoops(4), false);
@@ -149,12 +151,12 @@ class FitOnGpuIT {
     FitSpec spec = SPEC.withVariability(variability);
     Path recording = recording(UNITS, ConvertOptions.defaults());
     Path expected = folder.resolve("processors");
-    FitJob.run(new FitJob.Request(expected, recording, spec), JobContext.local(1, JobListener.NONE));
+    FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
     assertThat(expected.resolve("wpPenalty.h5")).exists();
 
     Map<String, Set<Work>> simulated = new ConcurrentHashMap<>();
     Path network = folder.resolve("gpu");
-    FitJob.run(new FitJob.Request(network, recording, spec), withGpus(new JobListener() {
+    FitJob.run(FitRequest.of(network, recording, spec), withGpus(new JobListener() {
       @Override
       public void advanced(String phase, long done, long total) {
         if (done == 1 || done == total) {
@@ -179,7 +181,7 @@ class FitOnGpuIT {
     Path recording = recording(UNITS, ConvertOptions.defaults().stimulations(table));
     Path network = folder.resolve("network");
     JobContext context = withGpus(JobListener.NONE);
-    FitJob.Result fit = FitJob.run(new FitJob.Request(network, recording, SPEC), context);
+    FitJob.Result fit = FitJob.run(FitRequest.of(network, recording, SPEC), context);
     assertThat(fit.warnings()).extracting(Warning::message)
         .contains("processors are used: GPUs cannot hold stimulated neurons at their recorded rates.");
     assertThat(fit.evaluation()).isPresent();
@@ -198,8 +200,8 @@ class FitOnGpuIT {
     Path recording = recording(UNITS, ConvertOptions.defaults());
     Path expected = folder.resolve("processors");
     Path network = folder.resolve("gpu");
-    FitJob.Result local = FitJob.run(new FitJob.Request(expected, recording, spec), JobContext.local(1, JobListener.NONE));
-    FitJob.Result onGpu = FitJob.run(new FitJob.Request(network, recording, spec), withGpus(JobListener.NONE));
+    FitJob.Result local = FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
+    FitJob.Result onGpu = FitJob.run(FitRequest.of(network, recording, spec), withGpus(JobListener.NONE));
     assertThat(gpus.driver(0).work()).containsKey("steps_lif_f32");
     assertThat(onGpu.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
     assertThat(digests(network)).isEqualTo(digests(expected));

@@ -40,10 +40,11 @@ import io.entrain.fit.network.EventInputs;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.EventPulses;
 import io.entrain.job.JobContext;
-import io.entrain.provenance.InitSources;
+import io.entrain.job.OptionNames;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.TrialRates;
 import io.entrain.report.PageServer;
+import io.entrain.request.InitSources;
 import io.entrain.training.LocalExperiment;
 import java.io.Console;
 import java.io.IOException;
@@ -158,7 +159,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldParseCommandLinesOnlyInTheCommands =
-      noClasses().that().resideOutsideOfPackage("io.entrain.cli..")
+      noClasses().that().resideOutsideOfPackages("io.entrain.cli..", "io.entrain.request").and().doNotBelongToAnyOf(OptionNames.class)
           .should().dependOnClassesThat().resideInAnyPackage("picocli..", "me.tongfei..", "sun.misc..");
 
   /** Whatever computes begins with a file, or with a network or recording that was read from one. */

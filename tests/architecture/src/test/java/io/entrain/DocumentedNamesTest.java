@@ -88,7 +88,7 @@ class DocumentedNamesTest {
         Pattern.compile("`([a-z_]+)`").matcher(text).results().forEach(name -> quoted.add(name.group(1)));
       }
     }
-    assertThat(quoted).isNotEmpty().isSubsetOf(OptionNames.ALL);
+    assertThat(quoted).isNotEmpty().isSubsetOf(OptionNames.all());
   }
 
   private static String packageOf(Path file) {

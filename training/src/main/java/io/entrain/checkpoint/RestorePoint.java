@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the checkpoint to restore. */
 public sealed interface RestorePoint {
@@ -34,6 +35,11 @@ public sealed interface RestorePoint {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static RestorePoint of(String text) {
     return parse(text).orElseThrow(() -> new ConfigException("checkpoint " + text + ": must be latest, best, or the number of a loop"));
+  }
+
+  /** The checkpoint that an option names; null if the option is not given. */
+  static @Nullable RestorePoint ofOption(@Nullable String text) {
+    return text == null ? null : of(text);
   }
 
   /** Inverse of {@link #text}; empty for any other text. */

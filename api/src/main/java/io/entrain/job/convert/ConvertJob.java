@@ -20,6 +20,8 @@ import io.entrain.parallel.ProgressListener;
 import io.entrain.provenance.Release;
 import io.entrain.recording.SmoothingKernel;
 import io.entrain.recording.SmoothingKernel.Shape;
+import io.entrain.request.ConvertRequest;
+import io.entrain.request.OptionConverters.Seconds;
 import io.entrain.session.Note;
 import io.entrain.session.format.RecordingFormat;
 import java.nio.file.Path;
@@ -29,54 +31,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
 public final class ConvertJob {
-  public static final String DEFAULT_ALIGNMENT = "start_time";
-  public static final int DEFAULT_BIN_MS = 20;
-  public static final String DEFAULT_SMOOTHING = "gauss:50ms";
-
-  private static final Pattern TIME = Pattern.compile("([+-]?(?:\\d+\\.?\\d*|\\.\\d+))\\s*(ms|s)");
-
-  /**
-   * What to convert.
-   *
-   * @param target null: nothing is written
-   * @param trials a file with the trials, perhaps followed by a table in it, as in {@code a.nwb:/intervals/b}; null: those of the recording
-   * @param align the column of the trials with the event that is time 0
-   * @param window such as {@code -1s:2s}; null: from the event to the end of the shortest trial
-   * @param by columns of the trials; trials with equal values are averaged to one task
-   * @param keepTrials a condition on the trials to use; null: all
-   * @param keepUnits a condition on the units to use; null: all that fire
-   * @param stimulations a CSV file that says in which trials which units were stimulated; null: none
-   * @param folds how the trials are divided for cross-validation
-   * @param bin time between two rates, s
-   * @param smooth the kernel: {@code gauss:SD} or only the SD, {@code box:WIDTH}, {@code exp:TAU} or {@code none}
-   */
-  public record Request(
-      ConvertSources sources,
-      @Nullable Path target,
-      ReadingHints reading,
-      @Nullable String trials,
-      String align,
-      @Nullable String window,
-      List<String> by,
-      @Nullable String keepTrials,
-      @Nullable String keepUnits,
-      @Nullable Path stimulations,
-      FoldRule folds,
-      double bin,
-      String smooth) {
-    public Request {
-      by = List.copyOf(by);
-      ReadingHints.requirePositive("`bin`", bin);
-    }
-  }
-
   /**
    * What was kept and dropped.
    *
@@ -87,32 +45,36 @@ public final class ConvertJob {
 
   private ConvertJob() {}
 
-  public static Result run(Request request, JobContext context) {
+  public static Result run(ConvertRequest request, JobContext context) {
+    request.check();
     return context.run(reporter -> run(request, reporter));
   }
 
   /** A conversion that is not yet written. {@code notes}: those on the reading of its files. */
   private record Converted(String format, Conversion conversion, List<Note> notes) {}
 
-  private static Result run(Request request, Reporter reporter) {
+  private static Result run(ConvertRequest request, Reporter reporter) {
     try {
-      return convert(request, request.reading(), reporter, reporter::warn, converted -> write(request, converted, reporter));
+      return convert(
+          request, new ReadingHints(request.reading), reporter, reporter::warn, converted -> write(request, converted, reporter));
     } catch (ConfigException | DataFileException e) {
       throw Readings.listedIn(e, answers -> {
         reporter.advanced("reading", 0, 1);
         return convert(
-            request, request.reading().with(answers), ProgressListener.NONE, _ -> {}, each -> Readings.Summary.of(each.conversion));
+            request, new ReadingHints(request.reading).with(answers), ProgressListener.NONE, _ -> {},
+            each -> Readings.Summary.of(each.conversion));
       });
     }
   }
 
   /** {@code use}: receives the conversion while its temporary files exist. */
   private static <T> T convert(
-      Request request, ReadingHints hints, ProgressListener progress, Consumer<Warning> warnings, Function<Converted, T> use) {
-    List<StimulatedTrials> stimulations = request.stimulations() == null ? List.of() : StimulatedTrials.read(request.stimulations());
+      ConvertRequest request, ReadingHints hints, ProgressListener progress, Consumer<Warning> warnings, Function<Converted, T> use) {
+    List<StimulatedTrials> stimulations = request.stimulations == null ? List.of() : StimulatedTrials.read(request.stimulations);
     ConversionSettings settings = new ConversionSettings(
-        request.align(), Optional.ofNullable(request.window()).map(ConvertJob::window), request.bin(), kernel(request.smooth()),
-        Optional.ofNullable(request.keepUnits()), Optional.ofNullable(request.keepTrials()), request.by(), request.folds(), stimulations,
+        request.align, Optional.ofNullable(request.window).map(ConvertJob::window), request.bin, kernel(request.smooth),
+        Optional.ofNullable(request.keepUnits), Optional.ofNullable(request.keepTrials), request.by,
+        new FoldRule(request.folds, request.contiguous, request.foldColumn), stimulations,
         hints.silence());
     StudyReader study = new StudyReader(request, hints, settings);
     study.notes().stream().map(ConvertJob::warning).forEach(warnings);
@@ -133,12 +95,12 @@ public final class ConvertJob {
     }
     Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
     try (SpillFile spill = new SpillFile(beside)) {
-      SessionPool pool = new SessionPool(Release.signature(), settings, request.sources().imputeConditions(), spill, progress);
+      SessionPool pool = new SessionPool(Release.signature(), settings, request.imputeConditions, spill, progress);
       return use.apply(new Converted(format, pool.convert(inputs), List.of()));
     }
   }
 
-  private static Result write(Request request, Converted converted, Reporter reporter) {
+  private static Result write(ConvertRequest request, Converted converted, Reporter reporter) {
     Conversion conversion = converted.conversion;
     Consumer<String> note = text -> reporter.warn(warning(Note.finding(text)));
     conversion.omissions().forEach(note);
@@ -162,7 +124,7 @@ public final class ConvertJob {
     if (ends.length != 2) {
       throw new ConfigException("`window` " + text + ": must be beginning and end, such as -1s:2s");
     }
-    return new Window(seconds("`window`: ", ends[0]), seconds("`window`: ", ends[1]));
+    return new Window(Seconds.parse("`window`: ", ends[0]), Seconds.parse("`window`: ", ends[1]));
   }
 
   private static SmoothingKernel kernel(String text) {
@@ -172,21 +134,11 @@ public final class ConvertJob {
     String[] parts = (text.matches("[0-9.].*") ? "gauss:" + text : text).split(":", -1);
     for (Shape shape : Shape.values()) {
       if (parts.length == 2 && parts[0].equals(shape.name().toLowerCase(Locale.ROOT))) {
-        double width = seconds("`smooth`: ", parts[1]);
+        double width = Seconds.parse("`smooth`: ", parts[1]);
         ReadingHints.requirePositive("`smooth` " + text, width);
         return new SmoothingKernel(shape, width);
       }
     }
     throw new ConfigException("`smooth` " + text + ": must be none, or gauss, box or exp with a time, such as gauss:50ms");
-  }
-
-  /** Reads a time that is written with its unit, such as {@code 20ms} or {@code -1.5s}. {@code place} begins the message of an error. */
-  public static double seconds(String place, String text) {
-    Matcher matcher = TIME.matcher(text.strip());
-    if (!matcher.matches()) {
-      throw new ConfigException(place + "'" + text + "' must be a time such as 20ms or 1.5s");
-    }
-    double value = Double.parseDouble(matcher.group(1));
-    return matcher.group(2).equals("ms") ? value / 1000 : value;
   }
 }

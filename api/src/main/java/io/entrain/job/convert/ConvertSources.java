@@ -5,6 +5,7 @@ import io.entrain.conversion.RecordingIdentity;
 import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.request.ConvertRequest;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.SourceFile;
 import java.nio.file.Path;
@@ -16,38 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The recordings to convert.
- *
- * @param paths files or folders, each of which is a session; none if a table lists them
- * @param simultaneous whether all of them are one session instead, on one clock
- * @param blocks whether the sources of a session are consecutive blocks of the same units
- * @param imputeConditions whether sessions are accepted that have no condition in common
- * @param table lists the sources of the sessions; null: there is none
- */
-public record ConvertSources(List<Path> paths, boolean simultaneous, boolean blocks, boolean imputeConditions, @Nullable Path table) {
-  public ConvertSources {
-    paths = List.copyOf(paths);
-    if (paths.isEmpty() == (table == null)) {
-      throw new ConfigException("give either the recordings or a table of them with `sessions`, and then the file to write");
-    } else if (simultaneous && blocks) {
-      throw new ConfigException("`simultaneous`, `blocks`: only one of them can be given");
-    } else if (blocks && paths.size() == 1) {
-      throw new ConfigException("`blocks`: needs several sources; for the blocks in one table, name only the unit with `unit_id`");
-    } else if (simultaneous && table != null) {
-      throw new ConfigException("`simultaneous`: cannot be combined with `sessions`; in that table, give such sources the same session");
-    }
-  }
-
+/** The files or folders that a conversion reads. */
+record ConvertSources(ConvertRequest request) {
   /** Whether there is one source and no table. */
   boolean isSingle() {
-    return paths.size() == 1;
+    return request.sources().size() == 1;
   }
 
   /** The sessions of the paths. */
   List<SessionSource> sessions() {
-    List<SessionSource.Part> parts = paths.stream().map(SessionSource.Part::of).toList();
-    return isSingle() || simultaneous || blocks ? List.of(new SessionSource("", parts)) : SessionSource.separate(parts);
+    List<SessionSource.Part> parts = request.sources().stream().map(SessionSource.Part::of).toList();
+    return isSingle() || request.simultaneous || request.blocks ? List.of(new SessionSource("", parts)) : SessionSource.separate(parts);
   }
 
   /** Checks all sources before anything is read. {@code target}: the file to write; null: none. */

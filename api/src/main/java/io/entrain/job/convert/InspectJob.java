@@ -16,6 +16,7 @@ import io.entrain.migration.OriginalDirectory;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Session;
+import io.entrain.request.InspectRequest;
 import io.entrain.session.BinnedRecording;
 import io.entrain.session.Recording;
 import io.entrain.session.SpikeRecording;
@@ -35,9 +36,6 @@ import java.util.stream.IntStream;
 
 /** Finds out what a file or folder is, and what it contains. */
 public final class InspectJob {
-  /** What to inspect. */
-  public record Request(Path path, ReadingHints reading) {}
-
   /** What was found. */
   public record Result(Content content, List<Warning> warnings) {}
 
@@ -67,8 +65,8 @@ public final class InspectJob {
 
   private InspectJob() {}
 
-  public static Result run(Request request, JobContext context) {
-    return context.run(reporter -> new Result(content(request.path(), request.reading(), reporter), reporter.warnings()));
+  public static Result run(InspectRequest request, JobContext context) {
+    return context.run(reporter -> new Result(content(request.path, new ReadingHints(request.reading), reporter), reporter.warnings()));
   }
 
   private static Content content(Path path, ReadingHints hints, Reporter reporter) {

@@ -6,6 +6,7 @@ import io.entrain.conversion.ConversionSettings;
 import io.entrain.conversion.RecordingSource;
 import io.entrain.parallel.Lazy;
 import io.entrain.parallel.ProgressListener;
+import io.entrain.request.ConvertRequest;
 import io.entrain.session.Note;
 import io.entrain.session.format.RecordingFormat;
 import io.entrain.session.format.SessionReader;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
 
 /** Reads the sessions of a conversion, each with its own options and trials. Thread-safe. */
 final class StudyReader {
-  private final ConvertJob.Request request;
+  private final ConvertRequest request;
+  private final ConvertSources sources;
   private final ReadingHints hints;
   private final ConversionSettings settings;
   private final Optional<SessionTable> table;
@@ -47,17 +49,17 @@ final class StudyReader {
   private record TrialTable(SharedTrials trials, ReadingLog log) {}
 
   /** {@code hints}: those of the request, perhaps with answers to a question. */
-  StudyReader(ConvertJob.Request request, ReadingHints hints, ConversionSettings settings) {
+  StudyReader(ConvertRequest request, ReadingHints hints, ConversionSettings settings) {
     this.hints = hints;
     this.request = request;
     this.settings = settings;
-    ConvertSources sources = request.sources();
-    table = Optional.ofNullable(sources.table()).map(file -> new SessionTable(file, hints.sessionId()));
-    sessions = table.map(listed -> listed.sessions(sources.blocks())).orElseGet(sources::sessions);
+    sources = new ConvertSources(request);
+    table = Optional.ofNullable(request.sessions).map(file -> new SessionTable(file, hints.given().sessionId));
+    sessions = table.map(listed -> listed.sessions(request.blocks)).orElseGet(sources::sessions);
     List<SourceFile> files = sessions.stream().flatMap(session -> session.files().stream()).toList();
     sources.check(files, request.target());
-    List<String> sessionId = table.filter(SessionTable::namesSessions).isPresent() ? List.of() : hints.sessionId();
-    common = hints.resolve().withIds(new Identifiers(hints.unitId(), hints.trialId(), sessionId, request.by(), request.align()));
+    List<String> sessionId = table.filter(SessionTable::namesSessions).isPresent() ? List.of() : hints.given().sessionId;
+    common = hints.resolve().withIds(new Identifiers(hints.given().unitId, hints.given().trialId, sessionId, request.by, request.align));
     namesDatasets = new Lazy<>(() -> files.stream().anyMatch(file -> file.hasOwnDataset(common)));
     for (SourceOption option : SourceOption.values()) {
       overrides
@@ -72,14 +74,14 @@ final class StudyReader {
   /** What the user should know about the table of sessions. */
   List<Note> notes() {
     Optional<String> unused =
-        Optional.ofNullable(request.trials()).filter(_ -> sessions.stream().noneMatch(each -> each.trials().isEmpty()))
+        Optional.ofNullable(request.trials).filter(_ -> sessions.stream().noneMatch(each -> each.trials().isEmpty()))
             .map(file -> "`trials` " + file + " has no effect: the table of sessions names the trials of each session");
     return Stream.concat(table.flatMap(SessionTable::note).stream(), unused.map(Note::finding).stream()).toList();
   }
 
   RecordingSource read(SessionSource session, ProgressListener progress) {
     List<SessionSource.Part> parts = session.parts();
-    boolean blocks = request.sources().blocks() && parts.size() > 1;
+    boolean blocks = request.blocks && parts.size() > 1;
     boolean ownTrials = blocks && session.trials().size() > 1;
     String file = ownTrials ? "" : trialsOf(session);
     SessionSource.Part naming = parts.stream().filter(part -> !part.trials().isEmpty()).findFirst().orElse(parts.getFirst());
@@ -88,7 +90,7 @@ final class StudyReader {
     Path first = parts.getFirst().file().path();
     boolean chosen = !file.isEmpty() && session.files().stream()
         .anyMatch(source -> source.path().toAbsolutePath().normalize().equals(TrialPlace.of(file).file.toAbsolutePath().normalize()));
-    RecordingFormat format = request.sources().isSingle()
+    RecordingFormat format = sources.isSingle()
         ? RecordingFormat.of(first)
         : new SessionReader(
             session.files(), blockTrials, option -> Objects.requireNonNull(overrides.get(option)).get(), namesDatasets::get, chosen);
@@ -100,7 +102,7 @@ final class StudyReader {
           .withSessions(settings, common.ids());
     } catch (ConfigException e) {
       for (SourceOption option : SourceOption.values()) {
-        if (!request.sources().isSingle() && e.getMessage().contains(option.flag())) {
+        if (!sources.isSingle() && e.getMessage().contains(option.flag())) {
           throw new ConfigException(
               e.getMessage() + ". To set an option for one source alone, add a column such as " + option.column()
                   + " to a table for `sessions`",
@@ -112,7 +114,7 @@ final class StudyReader {
   }
 
   private String trialsOf(SessionSource session) {
-    return session.trials().stream().findFirst().orElse(Objects.requireNonNullElse(request.trials(), ""));
+    return session.trials().stream().findFirst().orElse(Objects.requireNonNullElse(request.trials, ""));
   }
 
   /** A file, and perhaps a table in it, as in {@code a.nwb:/intervals/b}. */

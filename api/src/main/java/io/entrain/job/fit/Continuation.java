@@ -11,11 +11,9 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
-import io.entrain.job.InitJob;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
@@ -23,6 +21,8 @@ import io.entrain.metrics.RecordedUnits;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.FitChoices;
+import io.entrain.request.FitSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
 record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec given, DesignOverrides design, Reporter reporter) {
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
-    FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS)));
+    FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS)));
     if (resolved.hasDefaultVariability()) {
       resolved = resolved.withVariability(null); // so it does not matter whether the default is named
     }
@@ -64,14 +64,14 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   /** Checks the request for a single network. Returns its options as far as they are known; the fold may be null. */
   FitSpec requireSameFit() {
     Path directory = work.directory();
-    LoadedConfig loaded = ConfigLoader.inspect(directory, given.over(FitSpec.DEFAULT).settings());
+    LoadedConfig loaded = ConfigLoader.inspect(directory, given.over(new FitSpec()).settings());
     StoredNetwork network = StoredNetwork.in(ExperimentDirectory.local(directory, loaded));
     Provenance provenance = network.provenance();
     Inputs inputs = requireInputs(loaded.experiment());
     LearnedRecording.requireSame(network, recording);
     OptionalInt fold = LearnedRecording.heldOutFold(provenance);
-    LearnedRecording.requireFold(directory, fold, given.fold());
-    FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), FitSpec.DEFAULT.withVariability(false)).withInputs(inputs);
+    LearnedRecording.requireFold(directory, fold, given.fold);
+    FitSpec recorded = Objects.requireNonNullElse(provenance.fit(), new FitSpec().withVariability(false)).withInputs(inputs);
     if (provenance.fit() != null) {
       requireOptions(recorded);
     } else if (contradiction(recorded).isPresent()) {
@@ -93,13 +93,13 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     requireOptions(Objects.requireNonNullElse(first.provenance().fit(), stored.spec()).withInputs(RecordedNetwork.inputs(first.config())));
     requireInputs(first.config());
     requireDesign(stored.designOverrides());
-    if (!Objects.equals(stored.spec().seed(), requested.spec().seed())) {
-      throw refusal("seed = " + requested.spec().seed(), "was begun with the seed " + stored.spec().seed());
+    if (!Objects.equals(stored.spec().seed, requested.spec().seed)) {
+      throw refusal("seed = " + requested.spec().seed, "was begun with the seed " + stored.spec().seed);
     }
     boolean common = Files.exists(work.directory().resolve(ConfigLoader.FILE_NAME));
     for (CrossValidationPlan.Fit fit : trained) {
       List<String> differences = BaseParameters.forInitialisation(common ? work.directory() : fit.directory(), GivenSettings.NONE)
-          .differencesTo(fit.directory(), requested.spec().withSeed(fit.seed()).over(FitSpec.DEFAULT).settings());
+          .differencesTo(fit.directory(), requested.spec().withSeed(fit.seed()).over(new FitSpec()).settings());
       if (!differences.isEmpty()) {
         throw new ConfigException(
             "%s was fitted with other parameters: %s; change them back, or use a new directory"
@@ -111,7 +111,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   /** Returns the inputs that these parameters have, and refuses a request for others. */
   Inputs requireInputs(ExperimentConfig config) {
     Inputs inputs = RecordedNetwork.inputs(config);
-    Inputs requested = Objects.requireNonNullElse(given.inputs(), inputs);
+    Inputs requested = Objects.requireNonNullElse(given.inputs, inputs);
     if (requested != inputs) {
       throw refusal("`inputs` " + requested.text(), "has the parameters for this value: " + inputs.text());
     }
@@ -122,7 +122,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
 
   /** Refuses a number of hidden neurons that these parameters do not have. */
   static void requireHidden(FitSpec spec, ExperimentConfig config, Path directory) {
-    Integer hidden = spec.hidden();
+    Integer hidden = spec.hidden;
     if (hidden != null && hidden != RecordedUnits.of(config).hiddenCount()) {
       throw new ConfigException(
           "`hidden` %d: the parameters of %s have Ni = %d hidden neurons; leave the option out, or use a new directory"
@@ -144,13 +144,13 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
 
   private Optional<ConfigException> contradiction(FitSpec recorded) {
     FitSpec requested = given.withFold(null).withHidden(null).over(recorded);
-    if (requested.noCouplings() != recorded.noCouplings()) {
+    if (requested.noCouplings != recorded.noCouplings) {
       return Optional.of(
-          requested.noCouplings()
+          requested.noCouplings
               ? refusal("`no_couplings`", "was fitted with couplings")
               : refusal("couplings are requested", "was fitted with `no_couplings`"));
     }
-    if (given.variability() != null && given.hasVariability() != recorded.hasVariability()) {
+    if (given.variability != null && given.hasVariability() != recorded.hasVariability()) {
       return Optional.of(
           given.hasVariability()
               ? refusal("`variability`", "was fitted without trial currents")

@@ -15,12 +15,10 @@ import io.entrain.experiment.NeuronAttributes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CompareJob;
-import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
@@ -38,6 +36,10 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Refits;
 import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitChoices;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
@@ -58,9 +60,6 @@ import org.jspecify.annotations.Nullable;
  * that of a single {@link FitJob}. The fits run side by side, and share the recording and the estimates of a fold.
  */
 public final class CrossValidationJob {
-  /** The seed of the first fit of each fold, unless the options or the parameters have one. */
-  public static final long DEFAULT_SEED = 1;
-
   /** File with the {@link Result}, for programs that open the directory later. */
   private static final String SUMMARY = "cross-validation.json";
 
@@ -72,29 +71,6 @@ public final class CrossValidationJob {
 
   /** Progress is counted in the stages of the fits, without the estimation. */
   private static final int STEPS_PER_FIT = 3;
-
-  /**
-   * What to cross-validate. What is left open has the value that the directory has recorded, or else its default.
-   *
-   * @param directory gets a data directory for each fit. A parameter file in it applies to all
-   * @param recording a converted recording with folds
-   * @param spec the options of all fits; it must name no fold
-   * @param seeds the number of consecutive seeds for each fold; one by default
-   * @param design as in {@link FitJob.Request}
-   */
-  public record Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds, DesignOverrides design) {
-    /** A request with the design of this process. */
-    public Request(Path directory, Path recording, FitSpec spec, @Nullable Integer seeds) {
-      this(directory, recording, spec, seeds, FitSettings.ofThisProcess());
-    }
-
-    public Request {
-      ConfigException.requireAtLeast(1, "seeds", Objects.requireNonNullElse(seeds, 1));
-      if (spec.fold() != null) {
-        throw new ConfigException("`fold` " + spec.fold() + ": cannot be given, because a cross-validation holds out each fold in turn");
-      }
-    }
-  }
 
   /**
    * The scores.
@@ -132,7 +108,8 @@ public final class CrossValidationJob {
 
   private record Task(Fit fit, EstimatesCache estimates) {}
 
-  private final Request request;
+  private final CrossValidateRequest request;
+  private final DesignOverrides overrides;
   private final Path directory;
   private final Reporter reporter;
   private final AtomicInteger steps = new AtomicInteger();
@@ -140,16 +117,23 @@ public final class CrossValidationJob {
   private final RecordingFile recording;
   private @Nullable Task lastTask;
 
-  private CrossValidationJob(Request request, Reporter reporter) {
+  private CrossValidationJob(CrossValidateRequest request, DesignOverrides overrides, Reporter reporter) {
     this.request = request;
+    this.overrides = overrides;
     this.reporter = reporter;
-    directory = request.directory();
-    recording = new RecordingFile(request.recording());
+    directory = request.directory;
+    recording = new RecordingFile(request.recording);
   }
 
-  public static Result run(Request request, JobContext context) {
-    FitJob.requireOrder(request.directory(), request.recording());
-    return context.run(reporter -> new CrossValidationJob(request, reporter).run());
+  public static Result run(CrossValidateRequest request, JobContext context) {
+    return run(request, FitSettings.ofThisProcess(), context);
+  }
+
+  /** {@code overrides}: as in a single fit. */
+  static Result run(CrossValidateRequest request, DesignOverrides overrides, JobContext context) {
+    request.check();
+    FitJob.requireOrder(request.directory, request.recording);
+    return context.run(reporter -> new CrossValidationJob(request, overrides, reporter).run());
   }
 
   private Result run() {
@@ -159,10 +143,10 @@ public final class CrossValidationJob {
     }
     Session session = recording.session();
     if (LearnedRecording.folds(session) < 2 || !recording.hasTrials()) {
-      throw new ConfigException(request.recording() + ": has no trials in folds; convert it with `folds` 5");
+      throw new ConfigException(request.recording + ": has no trials in folds; convert it with `folds` 5");
     }
     request.spec().settings().requireKnownKeys(directory);
-    FitDirectory.requireNoOtherFiles(directory, request.recording(), file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
+    FitDirectory.requireNoOtherFiles(directory, request.recording, file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
     return FitDirectory.lockedForTasks(directory, reporter, work -> run(work, session));
   }
 
@@ -173,21 +157,21 @@ public final class CrossValidationJob {
     }
     Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
     CrossValidationPlan plan = plan(earlier, session);
-    OutputCheck check = reporter.outputs().reading(List.of(request.recording()));
+    OutputCheck check = reporter.outputs().reading(List.of(request.recording));
     check.require(directory, ResultFiles.CROSS_VALIDATION);
     for (Fit fit : plan.fits(directory)) {
       if (outcome(fit, plan).isEmpty()) {
         check.require(fit.directory(), ResultFiles.FOLD);
-        FitDirectory.requireOwnFiles(fit.directory(), request.recording(), check);
+        FitDirectory.requireOwnFiles(fit.directory(), request.recording, check);
       }
     }
     plan.write(directory);
     List<Fit> stored = plan.fits(directory);
     Refits.begin(
-        stored, Fit::directory, fit -> FoldOutcome.stored(fit, plan.spec().loops()).isPresent(),
+        stored, Fit::directory, fit -> FoldOutcome.stored(fit, plan.spec().loops).isPresent(),
         notice -> reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, notice));
     reporter.report(
-        new Started(new FitJob.Started(session, TrialEvents.describe(request.recording(), session)), plan.folds(), plan.seeds()));
+        new Started(new FitJob.Started(session, TrialEvents.describe(request.recording, session)), plan.folds(), plan.seeds()));
     plan.fits(directory).forEach(fit -> outcome(fit, plan).ifPresent(outcome -> reporter.report(new FitEnded(outcome.score()))));
     try {
       return complete(plan);
@@ -218,30 +202,30 @@ public final class CrossValidationJob {
 
   private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, Session session) {
     int folds = LearnedRecording.folds(session);
-    FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(FitSpec.DEFAULT));
+    FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(new FitSpec()));
     if (!hasParameters()) {
-      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs(), RecordedNetwork.Inputs.parse(InitJob.DEFAULT_INPUTS)));
+      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs, RecordedNetwork.Inputs.parse(FitChoices.DEFAULT_INPUTS)));
     }
-    FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(DEFAULT_SEED));
-    int seeds = Objects.requireNonNullElse(request.seeds(), earlier.map(CrossValidationPlan::seeds).orElse(1));
+    FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED));
+    int seeds = Objects.requireNonNullElse(request.seeds, earlier.map(CrossValidationPlan::seeds).orElse(1));
     if ((long) folds * seeds > MAX_FITS) {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
     }
-    DesignOverrides design = request.design().orElse(earlier.map(CrossValidationPlan::designOverrides).orElse(DesignOverrides.NONE));
+    DesignOverrides design = overrides.orElse(earlier.map(CrossValidationPlan::designOverrides).orElse(DesignOverrides.NONE));
     CrossValidationPlan plan = new CrossValidationPlan(spec, folds, seeds, recording.sha256(), design);
     CrossValidationPlan stored = earlier.orElse(plan);
     if (stored.trainedFits(directory).isEmpty()) {
       return plan;
     }
-    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), request.design(), reporter)
+    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), overrides, reporter)
         .requireSameStudy(stored, plan);
     // A setting that changes nothing in the trained fits may still matter for the others.
-    List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set() : spec.set();
-    return new CrossValidationPlan(stored.spec().withLoops(spec.loops()).withSettings(settings), folds, seeds, stored.recording(), design);
+    List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set : spec.set;
+    return new CrossValidationPlan(stored.spec().withLoops(spec.loops).withSettings(settings), folds, seeds, stored.recording(), design);
   }
 
   private Optional<FoldOutcome> outcome(Fit fit, CrossValidationPlan plan) {
-    return Optional.ofNullable(outcomes.computeIfAbsent(fit, _ -> FoldOutcome.stored(fit, plan.spec().loops()).orElse(null)));
+    return Optional.ofNullable(outcomes.computeIfAbsent(fit, _ -> FoldOutcome.stored(fit, plan.spec().loops).orElse(null)));
   }
 
   private void fitHere(List<Fit> fits, CrossValidationPlan plan) {
@@ -291,7 +275,7 @@ public final class CrossValidationJob {
 
   /** The number of fits that the threads and the heap allow at the same time. A fixed number of GPUs takes one after the other. */
   private int sideBySide() {
-    long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * request.recording().toFile().length();
+    long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * request.recording.toFile().length();
     JobContext context = reporter.context();
     return context.insistsOnGpus() ? 1 : Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism());
   }
@@ -301,14 +285,14 @@ public final class CrossValidationJob {
     FitSpec spec = plan.spec().withFold(fit.fold()).withSeed(fit.seed());
     if (hasParameters()) {
       BaseParameters base = BaseParameters.forInitialisation(directory, GivenSettings.NONE);
-      GivenSettings given = spec.over(FitSpec.DEFAULT).settings();
+      GivenSettings given = spec.over(new FitSpec()).settings();
       if (!DirectoryIdentity.of(fit.directory()).isTrained()) {
         base.copyTo(fit.directory(), given, "# A copy of the parameters of the cross-validation.\n", NeuronAttributes.FILE);
       }
       spec = spec.withSettings(base.inCopy(given).lines());
     }
-    FitJob.Request single = new FitJob.Request(fit.directory(), request.recording(), spec, plan.designOverrides());
-    FitJob.Result result = FitJob.run(single, recording, task.estimates, context);
+    FitRequest single = FitRequest.of(fit.directory(), request.recording, spec);
+    FitJob.Result result = FitJob.run(single, plan.designOverrides(), recording, task.estimates, context);
     if (result.evaluation().isPresent()) {
       FoldOutcome outcome = FoldOutcome.store(fit, result);
       outcomes.put(fit, outcome);

@@ -5,10 +5,10 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.job.Warning;
 import io.entrain.provenance.Refits;
+import io.entrain.request.FitSpec;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ record CrossValidationPlan(FitSpec spec, int folds, int seeds, String recording,
 
   /** The fits in a directory, ordered by fold and then by seed. */
   List<Fit> fits(Path directory) {
-    long first = Objects.requireNonNull(spec.seed());
+    long first = Objects.requireNonNull(spec.seed);
     return IntStream.range(0, folds * seeds).mapToObj(index -> {
       int fold = index / seeds + 1;
       long seed = first + index % seeds;

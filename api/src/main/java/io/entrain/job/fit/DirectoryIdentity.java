@@ -6,8 +6,8 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.Sha256;
-import io.entrain.fit.FitSpec;
 import io.entrain.provenance.Provenance;
+import io.entrain.request.FitSpec;
 import io.entrain.sweep.SweepFolder;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
@@ -120,6 +120,6 @@ public sealed interface DirectoryIdentity {
   }
 
   private static Map<String, String> ofPlan(String recording, FitSpec spec) {
-    return Map.of("recording", recording, "options", Sha256.fingerprint(Continuation.fixedOptions(spec) + ", seed " + spec.seed()));
+    return Map.of("recording", recording, "options", Sha256.fingerprint(Continuation.fixedOptions(spec) + ", seed " + spec.seed));
   }
 }

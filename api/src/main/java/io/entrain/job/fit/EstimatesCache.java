@@ -1,7 +1,6 @@
 package io.entrain.job.fit;
 
 import io.entrain.comparison.RecordingFile;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.network.Estimates;
@@ -11,6 +10,7 @@ import io.entrain.job.task.EstimationTasks;
 import io.entrain.job.task.TaskRecording;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.SessionPart;
+import io.entrain.request.FitSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class EstimatesCache {
   /** {@code heldOutFold}: from 1; 0: none. */
   Estimates of(int heldOutFold, FitSpec spec) {
     return estimates.computeIfAbsent(
-        new Split(heldOutFold, spec.predict()),
+        new Split(heldOutFold, spec.predict),
         split -> new Estimates(TrainingSet.of(recording, split.heldOutFold, split.predicted).with(runners.apply(split))));
   }
 }

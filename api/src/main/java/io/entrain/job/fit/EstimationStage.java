@@ -8,7 +8,6 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.EstimatedRatesFile;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.FitTiming;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.SettingsCheck;
@@ -32,10 +31,11 @@ import io.entrain.job.Reporter;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.parallel.Parallel;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitSources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,19 +59,19 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     if (Files.exists(parameterFile())) {
       Continuation.requireHidden(spec, config(), directory);
     }
-    if (spec.excitatory() != null) {
-      TypeContradictions.requireDirections(estimates.training(), spec.excitatory());
+    if (spec.excitatory != null) {
+      TypeContradictions.requireDirections(estimates.training(), spec.excitatory);
     }
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");
     rates.rareConditions().ifPresent(note -> reporter.warn(Warning.Kind.RECORDING, note));
-    AlignmentCheck alignment = spec.events().isEmpty() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
+    AlignmentCheck alignment = spec.events.isEmpty() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
     CouplingOutcome.Listener listener = (outcome, message) -> {
       plan.addOutcome(outcome);
       reporter.warn(Warning.Kind.COUPLINGS, message);
     };
     RecordedCouplings couplings =
-        new RecordedCouplings(estimates, !spec.noCouplings(), spec.excitatory(), reporter, listener);
+        new RecordedCouplings(estimates, !spec.noCouplings, spec.excitatory, reporter, listener);
     boolean userParameters = Files.exists(parameterFile());
     if (!userParameters) {
       chooseParameters(rates, couplings, listener);
@@ -79,7 +79,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     }
     CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), plan.overrides(), reporter);
     Continuation.requireHidden(spec, calibration.config(), directory);
-    if (!spec.events().isEmpty() && (userParameters || calibration.config().population().feedForward() == 0)) {
+    if (!spec.events.isEmpty() && (userParameters || calibration.config().population().feedForward() == 0)) {
       String reason = userParameters ? parameterFile() + " sets the inputs" : "the network has no input neurons";
       reporter.warn(Warning.Kind.EVENTS, "`events` only chooses the events that figures mark, because " + reason);
     }
@@ -94,9 +94,9 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
 
   private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     GivenSettings settings = plan.spec().settings();
-    FitMethod method = RecordedNetwork.method(plan.spec().inputs());
+    FitMethod method = RecordedNetwork.method(plan.spec().inputs);
     NetworkRequest request =
-        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden(), plan.overrides());
+        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides());
     List<String> networks = method.candidates(request, new CouplingSearch(couplings, settings, directory));
     List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
@@ -107,7 +107,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
   }
 
   private FitDesign design(ExperimentConfig config, boolean coupled, EstimatedRates rates) {
-    Integer loops = plan.spec().loops();
+    Integer loops = plan.spec().loops;
     int conditions = recording.session().undisturbedTasks();
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
     FitMethod method = FitMethod.of(config);
@@ -124,12 +124,12 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
       CalibrationStage calibration, EstimatedRates rates, AlignmentCheck alignment, RecordedCouplings couplings,
       CouplingOutcome.Listener outcomes) {
     FitSpec spec = plan.spec();
-    int fold = Objects.requireNonNull(spec.fold());
+    int fold = Objects.requireNonNull(spec.fold);
     ExperimentConfig config = calibration.config();
     Path estimated = directory.resolve(ProvenanceFile.ESTIMATED_RATES);
     InitSources sources = EstimatedRatesFile.write(estimated, rates, recording, alignment)
-        ? InitSources.ofRates(estimated, null, spec.excitatory())
-        : InitSources.ofRates(recording.path(), fold == 0 ? null : fold, spec.excitatory());
+        ? InitSources.ofRates(estimated, null, spec.excitatory)
+        : InitSources.ofRates(recording.path(), fold == 0 ? null : fold, spec.excitatory);
     InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
     FitDesign design = design(config, couplings.estimateFor(FitMethod.of(config).couplingTauMs(config, couplings.simultaneous())), rates);
     Provenance provenance = new Provenance(
@@ -166,7 +166,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
 
   /** The recorded rates, in bins as long as the parameter file says, or in those that a new file will have. */
   private EstimatedRates rates() {
-    List<String> events = plan.spec().events();
+    List<String> events = plan.spec().events;
     EstimatedRates rates = events.isEmpty() ? estimates.rates() : estimates.rates().withEvents(events);
     if (Files.exists(parameterFile())) {
       ExperimentConfig config = config();
@@ -174,7 +174,8 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
       SettingsCheck.requireSuitable(config, List.of(inRows));
       return inRows;
     }
-    new SettingsCheck(plan.spec(), plan.overrides(), directory).run(rates);
+    FitSpec spec = plan.spec();
+    new SettingsCheck(spec.settings(), RecordedNetwork.method(spec.inputs), spec.hidden, plan.overrides(), directory).run(rates);
     return rates.resolved();
   }
 

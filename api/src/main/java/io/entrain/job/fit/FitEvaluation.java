@@ -13,7 +13,6 @@ import io.entrain.experiment.ExperimentFiles;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.FitDesign;
@@ -40,6 +39,9 @@ import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.Stimulation;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.CompareRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.TestRequest;
 import io.entrain.training.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +68,7 @@ record FitEvaluation(
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
-    warnIfLearned(prepared.plan().spec().predict());
+    warnIfLearned(prepared.plan().spec().predict);
     warnOfContradictedTypes(prepared);
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
@@ -89,9 +91,9 @@ record FitEvaluation(
 
   private void warnOfContradictedTypes(FitPreparation.Prepared prepared) {
     FitSpec spec = prepared.plan().spec();
-    if (spec.excitatory() != null && design.start().stimulations()) {
+    if (spec.excitatory != null && design.start().stimulations()) {
       TrainingSet training = estimates.of(prepared.heldOutFold().orElse(0), spec).training();
-      TypeContradictions.of(training, spec.excitatory(), ExperimentFiles.stimulations(directory.path()))
+      TypeContradictions.of(training, spec.excitatory, ExperimentFiles.stimulations(directory.path()))
           .forEach(message -> reporter.warn(Warning.Kind.CELL_TYPES, message));
     }
   }
@@ -111,13 +113,14 @@ record FitEvaluation(
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
       return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
     }
-    TestOptions.SpikeOutput spikes = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
     int simulated = ScoringTrials
         .of(
-            recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(), CompareJob.DEFAULT_BIN_MS,
+            recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(),
+            CompareRequest.DEFAULT_BIN_MS,
             design);
-    TestJob.Request request = new TestJob.Request(directory.path(), simulated, null, null, spikes);
-    return TestJob.run(request.with(TestOptions.Sampling.ANTITHETIC), directory, reporter.context());
+    TestRequest request = TestRequest.of(directory.path(), simulated);
+    request.spikes = "all";
+    return TestJob.run(request, TestOptions.Sampling.ANTITHETIC, directory, reporter.context());
   }
 
   /** A fit that was not compared has only its test. */
@@ -130,7 +133,7 @@ record FitEvaluation(
   }
 
   private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
-    Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops());
+    Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops);
     boolean repeated = isRepeated(prepared.plan());
     TestJob.Result test = test(prepared, repeated);
     reporter.report(test);
@@ -182,7 +185,8 @@ record FitEvaluation(
           "The network is not compared with " + recording + ", which has mean rates only, not the activity in each trial.");
       return Optional.empty();
     }
-    CompareJob.Request request = new CompareJob.Request(directory.path(), recording.path(), CompareJob.DEFAULT_BIN_MS, fold, null);
+    CompareRequest request = CompareRequest.of(directory.path(), recording.path());
+    request.fold = fold;
     CompareJob.Result comparison =
         CompareJob.scoreFit(request, network, recording, heldOut -> estimates.of(heldOut, spec), reporter.context());
     reporter.report(comparison);

@@ -6,7 +6,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitSettings;
@@ -24,6 +23,7 @@ import io.entrain.recording.ConvertedRecording.Session;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
+import io.entrain.request.FitRequest;
 import io.entrain.simulation.Backend;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,19 +37,6 @@ import java.util.Optional;
  * complete fit is neither trained nor simulated again: its stored trials give the same scores.
  */
 public final class FitJob {
-  /**
-   * What to fit. In a directory with a trained network, an option that contradicts the recorded one is refused.
-   *
-   * @param recording a converted recording
-   * @param design how the method differs from the default; none: as the directory has recorded it
-   */
-  public record Request(Path directory, Path recording, FitSpec spec, DesignOverrides design) {
-    /** A request with the design of this process, which is the default one except in tests and ablations. */
-    public Request(Path directory, Path recording, FitSpec spec) {
-      this(directory, recording, spec, FitSettings.ofThisProcess());
-    }
-  }
-
   /**
    * The outcome of a fit.
    *
@@ -92,31 +79,41 @@ public final class FitJob {
   /** The targets are calibrated, and the directory is initialised. */
   public record Calibrated() implements JobEvent {}
 
-  private final Request request;
+  private final FitRequest request;
+  private final DesignOverrides overrides;
   private final Reporter reporter;
   private final RecordingFile recording;
   private final Session session;
   private final RecordedTrials trials;
 
-  private FitJob(Request request, RecordingFile recording, Reporter reporter) {
+  private FitJob(FitRequest request, DesignOverrides overrides, RecordingFile recording, Reporter reporter) {
     this.request = request;
+    this.overrides = overrides;
     this.reporter = reporter;
     this.recording = recording;
     session = recording.session();
-    trials = TrialEvents.describe(request.recording(), session);
+    trials = TrialEvents.describe(request.recording, session);
   }
 
-  public static Result run(Request request, JobContext context) {
-    RecordingFile recording = new RecordingFile(request.recording());
-    requireOrder(request.directory(), request.recording());
+  /** Fits with the design of this process, which is the default one except in ablations. */
+  public static Result run(FitRequest request, JobContext context) {
+    return run(request, FitSettings.ofThisProcess(), context);
+  }
+
+  /** {@code overrides}: how the method differs from the default; none: as the directory has recorded it. */
+  static Result run(FitRequest request, DesignOverrides overrides, JobContext context) {
+    request.check();
+    RecordingFile recording = new RecordingFile(request.recording);
+    requireOrder(request.directory, request.recording);
     return context.run(
-        reporter -> new FitJob(request, recording, reporter).run(new EstimatesCache(recording, request.directory(), reporter.context())));
+        reporter -> new FitJob(request, overrides, recording, reporter)
+            .run(new EstimatesCache(recording, request.directory, reporter.context())));
   }
 
   /** Other fits may share the recording and the estimates. */
-  static Result run(Request request, RecordingFile recording, EstimatesCache estimates, JobContext context) {
-    requireOrder(request.directory(), request.recording());
-    return context.run(reporter -> new FitJob(request, recording, reporter).run(estimates));
+  static Result run(FitRequest request, DesignOverrides overrides, RecordingFile recording, EstimatesCache estimates, JobContext context) {
+    requireOrder(request.directory, request.recording);
+    return context.run(reporter -> new FitJob(request, overrides, recording, reporter).run(estimates));
   }
 
   static void requireOrder(Path directory, Path recording) {
@@ -127,11 +124,11 @@ public final class FitJob {
   }
 
   private Result run(EstimatesCache estimates) {
-    FitDirectory.requireOwnFiles(request.directory(), request.recording(), reporter.outputs());
+    FitDirectory.requireOwnFiles(request.directory, request.recording, reporter.outputs());
     reporter.report(new Started(session, trials));
-    FitPreparation.Prepared prepared = new FitPreparation(request, recording, estimates, reporter).prepare();
+    FitPreparation.Prepared prepared = new FitPreparation(request, overrides, recording, estimates, reporter).prepare();
     FitPlan plan = prepared.plan();
-    ExperimentDirectory directory = ExperimentDirectory.open(request.directory());
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
     FitDesign design = plan.design().orElseGet(() -> StoredDesign.of(StoredNetwork.in(directory)).design());
     boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
     if (!trainedBefore) {
@@ -162,7 +159,7 @@ public final class FitJob {
 
   private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan, FitDesign design) {
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops()), true);
+    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops), true);
     if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }

@@ -7,7 +7,6 @@ import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.files.Sha256;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.network.CouplingOutcome;
@@ -17,6 +16,7 @@ import io.entrain.provenance.Provenance;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.request.FitSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -145,7 +145,7 @@ final class FitPlan {
 
   /** Whether the fit is complete, with this limit of loops, and its network was not trained since. */
   boolean hasResultFor(@Nullable Integer loops) {
-    return isComplete(Stage.EVALUATION) && Objects.equals(loops, spec.loops()) && DirectoryIdentity.of(directory).isTrained()
+    return isComplete(Stage.EVALUATION) && Objects.equals(loops, spec.loops) && DirectoryIdentity.of(directory).isTrained()
         && StoredResults.in(directory).fit().filter(result -> result.state() == StoredResult.State.CURRENT).isPresent();
   }
 

@@ -6,20 +6,21 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.Directories;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.job.CalibrationStage;
-import io.entrain.job.InitJob;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitPlan.Stage;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.request.FitChoices;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ import java.util.OptionalInt;
  * Takes a data directory to the point where its network can be trained: stores the plan of the fit, and runs the stages of estimation and
  * calibration that are not complete. As long as nothing is trained, a request with other options begins anew.
  */
-record FitPreparation(FitJob.Request request, RecordingFile recording, EstimatesCache estimates, Reporter reporter) {
+record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile recording, EstimatesCache estimates, Reporter reporter) {
   /**
    * What later stages need.
    *
@@ -43,67 +44,67 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
   record Prepared(FitPlan plan, OptionalInt heldOutFold, int scoredFold) {}
 
   Prepared prepare() {
-    Path directory = request.directory();
+    Path directory = request.directory;
     int folds = LearnedRecording.folds(recording.session());
-    int fold = Objects.requireNonNullElse(request.spec().fold(), 0);
+    int fold = Objects.requireNonNullElse(request.spec.fold, 0);
     if (fold > folds) {
       throw new ConfigException(
           "`fold` %d: %s has %s"
-              .formatted(fold, request.recording(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
+              .formatted(fold, request.recording, folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
     }
     if (!hasParameters()) {
-      request.spec().settings().requireKnownKeys(directory);
+      request.spec.settings().requireKnownKeys(directory);
     }
-    FitDirectory.requireNoOtherFiles(directory, request.recording(), _ -> false);
+    FitDirectory.requireNoOtherFiles(directory, request.recording, _ -> false);
     return FitDirectory.locked(directory, reporter, work -> {
       if (work instanceof DirectoryIdentity.Study) {
         throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
       }
-      Continuation continuation = new Continuation(work, recording, request.spec(), request.design(), reporter);
+      Continuation continuation = new Continuation(work, recording, request.spec, design, reporter);
       return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
     });
   }
 
   /** {@code known}: the options of the trained network. */
   private Prepared resume(FitSpec known) {
-    Path directory = request.directory();
+    Path directory = request.directory;
     FitPlan plan = FitPlan.read(directory)
         .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
         .orElseGet(() -> FitPlan.adopt(directory, known, recording.sha256()));
     // The limit of loops holds until the fit is complete. After that, a fit without a limit trains on.
-    Integer loops = request.spec().loops();
+    Integer loops = request.spec.loops;
     if (!plan.hasResultFor(loops)) {
       plan.restart(Stage.EVALUATION, loops == null && !plan.isComplete(Stage.EVALUATION) ? plan.spec() : plan.spec().withLoops(loops));
     }
     plan.repeatWarnings(Stage.ESTIMATION, reporter);
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
-    Integer fold = known.fold();
+    Integer fold = known.fold;
     return fold == null
-        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec().fold(), defaultFold()))
+        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec.fold, defaultFold()))
         : new Prepared(plan, OptionalInt.of(fold), fold);
   }
 
   private boolean hasParameters() {
-    return Files.exists(request.directory().resolve(ConfigLoader.FILE_NAME));
+    return Files.exists(request.directory.resolve(ConfigLoader.FILE_NAME));
   }
 
   private Prepared initialise(Continuation continuation) {
-    Path directory = request.directory();
+    Path directory = request.directory;
     Optional<FitPlan> stored = FitPlan.read(directory);
     // A recording that was converted again is known by the checksum that it had first.
     String checksum = stored
         .filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, recording.session()))
         .map(FitPlan::recording).orElseGet(recording::sha256);
     boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
-    FitSpec given = request.spec().over(stored.map(plan -> interruptedSpec(plan, checksum)).orElse(FitSpec.DEFAULT));
+    FitSpec given = request.spec.over(stored.map(plan -> interruptedSpec(plan, checksum)).orElse(new FitSpec()));
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
-        : Objects.requireNonNullElse(given.inputs(), Inputs.parse(InitJob.DEFAULT_INPUTS));
-    request.spec().requireSuitableFor(inputs);
-    int fold = Objects.requireNonNullElse(given.fold(), defaultFold());
+        : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
+    request.spec.requireSuitableFor(inputs);
+    int fold = Objects.requireNonNullElse(given.fold, defaultFold());
     FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
-    DesignOverrides overrides = request.design().orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
+    DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
     Optional<FitPlan> continued =
         ofRecording.filter(plan -> plan.spec().equals(spec) && plan.overrides().equals(overrides) && isUsable(plan));
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
@@ -116,7 +117,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
   /** Begins anew. {@code ownParameters}: whether an earlier estimation has chosen the parameters, so that this one does it again. */
   private Prepared estimate(FitSpec spec, DesignOverrides overrides, int fold, boolean ownParameters) {
     StoredFolds.requireSeparate(recording, fold, !recording.hasTrials());
-    Path directory = request.directory();
+    Path directory = request.directory;
     if (ownParameters) {
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
@@ -132,8 +133,8 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     if (stored.recording().equals(checksum)) {
       return stored.spec();
     }
-    reporter.warn(request.directory() + ": its fit was begun with another recording; it begins anew, without the earlier options");
-    return FitSpec.DEFAULT;
+    reporter.warn(request.directory + ": its fit was begun with another recording; it begins anew, without the earlier options");
+    return new FitSpec();
   }
 
   /** The fold that is held out unless another one is asked for. */
@@ -146,7 +147,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
     if (!plan.isComplete(Stage.ESTIMATION) || !hasParameters()) {
       return false;
     }
-    Path directory = request.directory();
+    Path directory = request.directory;
     GivenSettings settings = plan.spec().settings();
     if (!plan.isComplete(Stage.CALIBRATION)) {
       return new CalibrationStage(directory, settings, plan.overrides(), reporter).hasDraft();
@@ -158,13 +159,13 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
 
   private void calibrate(FitPlan plan, int fold) {
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
-    CalibrationStage stage = new CalibrationStage(request.directory(), plan.spec().settings(), plan.overrides(), reporter);
+    CalibrationStage stage = new CalibrationStage(request.directory, plan.spec().settings(), plan.overrides(), reporter);
     if (!plan.isComplete(Stage.CALIBRATION)) {
       List<Warning> warnings = new ArrayList<>();
-      FitDesign design = plan.design().orElseThrow();
+      FitDesign decided = plan.design().orElseThrow();
       Optional<RecordedVariability> variability =
-          design.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
-      if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability())) {
+          decided.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
+      if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability)) {
         throw new ConfigException(
             "`variability`: needs about a dozen single training trials, and a network without static synapses; give `no_variability`");
       }
@@ -172,7 +173,7 @@ record FitPreparation(FitJob.Request request, RecordingFile recording, Estimates
         plan.addOutcome(outcome);
         warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
       });
-      stage.run(design, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
+      stage.run(decided, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
       reporter.report(new FitJob.Calibrated());

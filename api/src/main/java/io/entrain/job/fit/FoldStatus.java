@@ -29,7 +29,7 @@ public record FoldStatus(String name, @Nullable FoldScore score) {
   }
 
   private static FoldStatus of(CrossValidationPlan.Fit fit, CrossValidationPlan plan) {
-    Optional<FoldScore> score = FoldOutcome.stored(fit, plan.spec().loops()).map(FoldOutcome::score);
+    Optional<FoldScore> score = FoldOutcome.stored(fit, plan.spec().loops).map(FoldOutcome::score);
     return new FoldStatus(String.valueOf(fit.directory().getFileName()), score.orElse(null));
   }
 }

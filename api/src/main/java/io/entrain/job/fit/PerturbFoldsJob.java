@@ -23,6 +23,8 @@ import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.UnitAgreement;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.OptionGroup;
+import io.entrain.request.PerturbRequest;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
@@ -56,13 +58,14 @@ public final class PerturbFoldsJob {
   private PerturbFoldsJob() {}
 
   /** {@code request}: its directory is that of a complete cross-validation. */
-  public static Result run(PerturbJob.Request request, JobContext context) {
+  public static Result run(PerturbRequest request, JobContext context) {
+    request.check();
     return context.run(reporter -> run(request, reporter));
   }
 
-  private static Result run(PerturbJob.Request request, Reporter reporter) {
-    Path directory = request.directory();
-    if (request.folder() != null) {
+  private static Result run(PerturbRequest request, Reporter reporter) {
+    Path directory = request.directory;
+    if (request.saveIn != null) {
       throw new ConfigException("`save_in`: applies to one network; name one of the fits in " + directory);
     }
     List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
@@ -76,11 +79,11 @@ public final class PerturbFoldsJob {
     // A fit that refuses the request must do so before another one has stored its result.
     fits.forEach(fit -> RequestedPerturbations.of(request, StoredNetwork.in(fit.directory())));
     // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
-    RecordingFile recording = Optional.ofNullable(request.recording()).map(RecordingFile::new)
+    RecordingFile recording = Optional.ofNullable(request.recording).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
         .orElse(null);
     List<PerturbationChoice> choices = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
-    OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.file()).toList());
+    OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.perturbations).toList());
     choices.forEach(
         choice -> check.require(directory.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbationOfFolds(choice.fileName())));
     List<PerturbJob.Result> results = new ArrayList<>();
@@ -133,9 +136,9 @@ public final class PerturbFoldsJob {
     return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
   }
 
-  private static PerturbJob.Request in(Path directory, PerturbJob.Request request) {
-    return new PerturbJob.Request(
-        directory, request.change(), request.from(), request.to(), request.file(), request.trials(), request.controls(),
-        request.checkpoint(), request.spikes(), request.recording());
+  private static PerturbRequest in(Path directory, PerturbRequest request) {
+    PerturbRequest ofFit = OptionGroup.copy(request);
+    ofFit.directory = directory;
+    return ofFit;
   }
 }

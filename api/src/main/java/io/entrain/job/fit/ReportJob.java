@@ -7,40 +7,32 @@ import io.entrain.output.ResultFiles;
 import io.entrain.provenance.Release;
 import io.entrain.report.ReportData;
 import io.entrain.report.ReportPage;
+import io.entrain.request.ReportRequest;
 import java.nio.file.Path;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /** Writes all results of a data directory, or of a cross-validation, as one HTML page. */
 public final class ReportJob {
-  /**
-   * What to report.
-   *
-   * @param file null: {@value ReportPage#NAME} in the directory
-   * @param compareWith another directory whose parameters and learning curve are shown beside these; null: none
-   */
-  public record Request(Path directory, @Nullable Path file, @Nullable Path compareWith) {}
-
   /** The page that was written. */
   public record Result(Path file) {}
 
   private ReportJob() {}
 
-  public static Result run(Request request, JobContext context) {
+  public static Result run(ReportRequest request, JobContext context) {
     return context.run(reporter -> run(request, reporter));
   }
 
-  private static Result run(Request request, Reporter reporter) {
+  private static Result run(ReportRequest request, Reporter reporter) {
     reporter.advanced("writing the report", 0, 1);
-    Path file = Objects.requireNonNullElse(request.file(), request.directory().resolve(ReportPage.NAME));
+    Path file = Objects.requireNonNullElse(request.file, request.directory.resolve(ReportPage.NAME));
     reporter.outputs().advising("name another file for the report").require(file, ResultFiles.REPORT);
-    if (!(DirectoryIdentity.of(request.directory()) instanceof DirectoryIdentity.Study)) {
-      ReportPage.write(request.directory(), request.compareWith(), file, Release.title());
-    } else if (request.compareWith() == null) {
-      ReportPage.write(FoldStatus.page(request.directory(), new ReportData(Release.title())), file);
+    if (!(DirectoryIdentity.of(request.directory) instanceof DirectoryIdentity.Study)) {
+      ReportPage.write(request.directory, request.compareWith, file, Release.title());
+    } else if (request.compareWith == null) {
+      ReportPage.write(FoldStatus.page(request.directory, new ReportData(Release.title())), file);
     } else {
       throw new ConfigException(
-          request.directory() + ": is a cross-validation, and cannot be compared with a network; name one of its fits");
+          request.directory + ": is a cross-validation, and cannot be compared with a network; name one of its fits");
     }
     return new Result(file);
   }

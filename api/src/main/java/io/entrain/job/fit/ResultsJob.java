@@ -10,6 +10,7 @@ import io.entrain.job.JobContext;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.request.ResultsRequest;
 import io.entrain.table.FoldTables;
 import io.entrain.upgrade.EarlierResults;
 import io.entrain.upgrade.EarlierVerdicts;
@@ -24,16 +25,13 @@ import java.util.stream.Stream;
 public final class ResultsJob {
   private static final String HDF5 = ".h5";
 
-  /** The data directory. */
-  public record Request(Path directory) {}
-
   /** The results that it has. */
   public record Result(List<ListedResult> results) {}
 
   private ResultsJob() {}
 
-  public static Result run(Request request, JobContext context) {
-    Path directory = request.directory();
+  public static Result run(ResultsRequest request, JobContext context) {
+    Path directory = request.directory;
     return context.run(_ -> {
       Stream<StoredResult> results =
           DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ? ofFolds(directory).stream() : ofNetwork(directory);

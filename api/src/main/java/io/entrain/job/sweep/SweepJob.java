@@ -20,12 +20,13 @@ import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitDirectory;
 import io.entrain.output.ResultFiles;
-import io.entrain.provenance.InitSources;
 import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.InitSources;
+import io.entrain.request.SweepRequest;
 import io.entrain.sweep.Combination;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.Sweep;
@@ -39,29 +40,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
 public final class SweepJob implements SweepListener {
-  public static final int DEFAULT_LOOPS = 100;
-  public static final int DEFAULT_TRIALS = 40;
-
-  /**
-   * What to sweep.
-   *
-   * @param parameters each value of each is combined with each value of the others
-   * @param loops last loop of each network
-   * @param trials number of test trials of each task
-   * @param sources null: those that the directory was made from
-   * @param initialiseOnly whether the networks are left untrained, for a cluster to train
-   */
-  public record Request(
-      Path directory, List<SweptParameter> parameters, int loops, int trials, @Nullable InitSources sources, boolean initialiseOnly) {
-    public Request {
-      parameters = List.copyOf(parameters);
-    }
-  }
-
   /** What became of each network, and the tables that say so. */
   public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {}
 
@@ -82,17 +63,18 @@ public final class SweepJob implements SweepListener {
     totalLoops = (long) networks * loops;
   }
 
-  public static Result run(Request request, JobContext context) {
-    List<Combination> combinations = Combination.of(request.parameters());
+  public static Result run(SweepRequest request, JobContext context) {
+    request.check();
+    List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
     JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
     return limited.run(
-        reporter -> new SweepJob(reporter, combinations.size(), request.loops()).run(request, combinations, limited.parallelism()));
+        reporter -> new SweepJob(reporter, combinations.size(), request.loops).run(request, combinations, limited.parallelism()));
   }
 
-  private Sweep plan(Request request, StoredNetwork network, List<Combination> combinations, int threads) {
-    Path directory = request.directory();
+  private Sweep plan(SweepRequest request, StoredNetwork network, List<Combination> combinations, int threads) {
+    Path directory = request.directory;
     Provenance original = network.provenance();
-    InitSources sources = request.sources();
+    InitSources sources = request.sources;
     boolean ownSources = sources == null || isSame(sources, original, directory);
     Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
     if (!ownSources && FitMethod.of(network.config()).hasHiddenPopulation()) {
@@ -106,25 +88,25 @@ public final class SweepJob implements SweepListener {
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
     SweepSteps steps = new SweepStages(
         reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
-    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops(), request.trials(), threads, steps), this);
+    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops, request.trials, threads, steps), this);
   }
 
   /** Locks only the folder of the sweep, because the original may train meanwhile. */
-  private Result run(Request request, List<Combination> combinations, int threads) {
-    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory()));
+  private Result run(SweepRequest request, List<Combination> combinations, int threads) {
+    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory));
     Path folder = network.path().resolve(SweepFolder.NAME);
     reporter.outputs().require(folder, ResultFiles.SWEEP);
     return FitDirectory
         .lockedForTasks(folder, reporter, _ -> run(request, plan(request, network, combinations, threads), combinations, threads));
   }
 
-  private Result run(Request request, Sweep sweep, List<Combination> combinations, int threads) {
+  private Result run(SweepRequest request, Sweep sweep, List<Combination> combinations, int threads) {
     SweepFolder folder = sweep.folder();
     OtherNodes others = reporter.context().otherNodes();
     if (!others.haveBegunJob()) {
       reporter.report(new Started(folder.path(), networks, sweep.complete()));
     }
-    if (request.initialiseOnly()) {
+    if (request.initialiseOnly) {
       return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
     }
     trainedLoops.set(sweep.loopsDone());

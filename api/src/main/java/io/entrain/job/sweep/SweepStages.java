@@ -14,6 +14,7 @@ import io.entrain.job.TestJob;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.provenance.Provenance;
+import io.entrain.request.TestRequest;
 import io.entrain.sweep.SweepSteps;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
@@ -60,7 +61,9 @@ record SweepStages(
 
   @Override
   public void test(Path network, int trials) {
-    TestJob.run(new TestJob.Request(network, trials, null, new RestorePoint.Latest(), null), reportingTo(network, SILENT));
+    TestRequest request = TestRequest.of(network, trials);
+    request.restore = new RestorePoint.Latest().text();
+    TestJob.run(request, reportingTo(network, SILENT));
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.CrossValidation;
 import io.entrain.Entrain;
@@ -14,15 +15,16 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.fit.FitSpec;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.JoiningProcess;
-import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
-import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
 import io.entrain.table.FoldTables;
 import io.entrain.training.FewTrials;
 import io.entrain.verdict.FoldEffects;
@@ -41,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(FewTrials.class)
 class CrossValidationJobIT {
-  private static final FitSpec SPEC = FitSpec.DEFAULT.withLoops(6).withSeed(7L);
+  private static final FitSpec SPEC = new FitSpec().withLoops(6).withSeed(7L);
 
   @TempDir
   static Path shared;
@@ -60,7 +62,7 @@ class CrossValidationJobIT {
   }
 
   private static CrossValidationJob.Result run(Path directory, FitSpec spec, @Nullable Integer seeds, JobListener listener) {
-    return CrossValidationJob.run(new CrossValidationJob.Request(directory, recording, spec, seeds), JobContext.local(2, listener));
+    return CrossValidationJob.run(CrossValidateRequest.of(directory, recording, spec, seeds), JobContext.local(2, listener));
   }
 
   private static List<Long> digests(Path directory) {
@@ -72,7 +74,7 @@ class CrossValidationJobIT {
   void shouldGiveEachFoldTheWeightsAndTheScoreOfASingleFit(int fold, long seed) {
     Path single = temporary.resolve("single");
     FitJob.Result alone =
-        FitJob.run(new FitJob.Request(single, recording, SPEC.withFold(fold).withSeed(seed)), JobContext.local(1, JobListener.NONE));
+        FitJob.run(FitRequest.of(single, recording, SPEC.withFold(fold).withSeed(seed)), JobContext.local(1, JobListener.NONE));
     FoldScore score = result.fits().stream().filter(each -> each.fold() == fold && each.seed() == seed).findFirst().orElseThrow();
     assertThat(digests(score.directory())).hasSize(6).isEqualTo(digests(single));
     VarianceShare share = alone.evaluation().orElseThrow().comparison().orElseThrow().results().score();
@@ -116,7 +118,7 @@ class CrossValidationJobIT {
     });
     assertThat(stopped.complete()).isFalse();
     assertThatThrownBy(() -> perturb(temporary)).hasMessageContaining("has no complete cross-validation");
-    assertThat(run(temporary, FitSpec.DEFAULT, null, JobListener.NONE).fits()).extracting(FoldScore::explained).containsExactlyElementsOf(
+    assertThat(run(temporary, new FitSpec(), null, JobListener.NONE).fits()).extracting(FoldScore::explained).containsExactlyElementsOf(
         result.fits().stream().filter(score -> score.seed() == 7).map(FoldScore::explained).toList());
   }
 
@@ -124,7 +126,7 @@ class CrossValidationJobIT {
   void shouldGiveEachFitTheParametersInItsDirectory() throws IOException {
     Files.writeString(
         temporary.resolve("entrain.conf"), Files.readString(study.resolve("fold1-seed7/entrain.conf")) + "penlamFF = 0.5\nseed = 4\n");
-    Path last = run(temporary, FitSpec.DEFAULT.withLoops(1), null, JobListener.NONE).fits().getLast().directory();
+    Path last = run(temporary, new FitSpec().withLoops(1), null, JobListener.NONE).fits().getLast().directory();
     assertThat(last).hasFileName("fold3-seed4");
     assertThat(Entrain.open(last).config().dynamics().learning().penlamFF()).isEqualTo(0.5);
   }
@@ -148,22 +150,21 @@ class CrossValidationJobIT {
   void shouldLockItsDirectoryInAProcessThatJoinsIt() {
     JoiningProcess process =
         new JoiningProcess(_ -> assertThatThrownBy(() -> run(study, SPEC, 2, JobListener.NONE)).hasMessageContaining("is in use by"));
-    assertThat(CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC, 2), process.context()).fits())
+    assertThat(CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC, 2), process.context()).fits())
         .isEqualTo(result.fits());
   }
 
   @Test
   void shouldNotMixTheDirectoriesOfFitsAndCrossValidations() {
     assertThatThrownBy(() -> run(study.resolve("fold1-seed7"), SPEC, null, JobListener.NONE)).hasMessageContaining("a single network");
-    assertThatThrownBy(() -> FitJob.run(new FitJob.Request(study, recording, SPEC), JobContext.local(1, JobListener.NONE)))
+    assertThatThrownBy(() -> FitJob.run(FitRequest.of(study, recording, SPEC), JobContext.local(1, JobListener.NONE)))
         .hasMessageContaining("is the directory of a cross-validation");
     assertThatThrownBy(() -> Entrain.open(study)).hasMessageEndingWith("such as " + study.resolve("fold1-seed7"));
   }
 
   private static PerturbFoldsJob.Result perturb(Path directory) {
-    PerturbationChoice.Change change = new PerturbationChoice.Change.Silence("1:5");
     return PerturbFoldsJob.run(
-        new PerturbJob.Request(directory, change, null, null, null, 10, 0, null, null, null),
+        populateCommand(new PerturbRequest(), directory.toString(), "--silence=1:5", "-n=10"),
         JobContext.local(2, JobListener.NONE));
   }
 

@@ -2,11 +2,11 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.files.Directories;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.job.CalibrationStage;
@@ -17,8 +17,10 @@ import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.SecondProcess;
 import io.entrain.job.SyntheticSessions;
-import io.entrain.metrics.SpikeFormat;
 import io.entrain.parallel.ProgressListener;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
 import io.entrain.training.RemoteTrials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +67,7 @@ class DividedFitIT {
   }
 
   private static FitJob.Evaluation fit(String name, JobContext context) {
-    return FitJob.run(new FitJob.Request(folder.resolve(name), study, FitSpec.DEFAULT.withSeed(1L).withLoops(4), DESIGN), context)
+    return FitJob.run(FitRequest.of(folder.resolve(name), study, new FitSpec().withSeed(1L).withLoops(4)), DESIGN, context)
         .evaluation().orElseThrow();
   }
 
@@ -126,8 +128,8 @@ class DividedFitIT {
   @Test
   void shouldPerturbAsInOneProcess() throws IOException {
     Path changes = Files.writeString(folder.resolve("changes.csv"), "silence,drive,cut\n25%,,\n,1:5: 0.3,\n,,from.neuron < 15\n");
-    PerturbJob.Request request = new PerturbJob.Request(
-        folder.resolve("local"), null, null, null, changes, 6, 0, null, SpikeFormat.SONATA, null);
+    PerturbRequest request =
+        populateCommand(new PerturbRequest(), folder.resolve("local").toString(), "--perturbations=" + changes, "-n=6", "--spikes=all");
     Map<Path, byte[]> expected = new HashMap<>();
     for (Path file : PerturbJob.run(request, ALONE).effects().stream().flatMap(effect -> effect.files().stream()).toList()) {
       expected.put(file, Files.readAllBytes(file));

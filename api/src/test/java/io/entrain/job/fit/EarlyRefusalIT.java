@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.CoupledRecording;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,8 +55,8 @@ class EarlyRefusalIT {
         }
       }
     };
-    FitSpec spec = FitSpec.DEFAULT.withInputs(inputs).withSettings(List.of(settings));
-    FitJob.run(new FitJob.Request(folder.resolve("network"), recording, spec), JobContext.local(1, listener));
+    FitSpec spec = new FitSpec().withInputs(inputs).withSettings(List.of(settings));
+    FitJob.run(FitRequest.of(folder.resolve("network"), recording, spec), JobContext.local(1, listener));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.entrain.job.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.comparison.SpikeTrains;
@@ -28,7 +29,9 @@ import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.Stimulation;
-import io.entrain.sweep.SweptParameter;
+import io.entrain.request.FitRequest;
+import io.entrain.request.ReportRequest;
+import io.entrain.request.SweepRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +103,7 @@ class FeaturePairsIT {
     FitCase fitCase = new FitCase(Inputs.TILED, Set.of(Feature.LEARNED_STIMULATION, Feature.PREDICTED_STIMULATION), SEED);
     Path network = folder.resolve("network");
     fit(network, new CaseRecording(fitCase, folder, false).write(), fitCase);
-    SweepJob.Request sweep = new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 2", "test")), 10, 10, null, false);
+    SweepRequest sweep = populateCommand(new SweepRequest(), network.toString(), "--set=seed = 2", "-n=10", "--ntrials=10");
     assertThat(SweepJob.run(sweep, JobContext.local(1, JobListener.NONE)).networks().getFirst().explained()).isGreaterThan(0.9);
   }
 
@@ -131,7 +134,7 @@ class FeaturePairsIT {
   }
 
   private static FitJob.Result fit(Path network, Path recording, FitCase fitCase) {
-    return FitJob.run(new FitJob.Request(network, recording, fitCase.spec(), FEW_TRIALS), JobContext.local(1, JobListener.NONE));
+    return FitJob.run(FitRequest.of(network, recording, fitCase.spec()), FEW_TRIALS, JobContext.local(1, JobListener.NONE));
   }
 
   private static RateTable targets(Path network, Path recording) {
@@ -237,7 +240,7 @@ class FeaturePairsIT {
   }
 
   private static void assertMethodsDescribeTheNetwork(FitCase fitCase, Path network, TestResults test) throws IOException {
-    Path page = ReportJob.run(new ReportJob.Request(network, null, null), JobContext.local(1, JobListener.NONE)).file();
+    Path page = ReportJob.run(ReportRequest.of(network), JobContext.local(1, JobListener.NONE)).file();
     String methods = Pattern.compile("We fitted a recurrent network[^\"]*").matcher(Files.readString(page)).results().findFirst()
         .orElseThrow().group();
     Experiment stored = Experiment.read(ExperimentDirectory.open(network));

@@ -1,7 +1,7 @@
 package io.entrain.job.fit;
 
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.request.FitSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -71,8 +71,9 @@ record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxi
   }
 
   FitSpec spec() {
-    List<String> predicted = has(Feature.PREDICTED_STIMULATION) ? List.of(CaseRecording.PREDICTED) : List.of();
-    return new FitSpec(null, inputs, List.of(), predicted, has(Feature.GIVEN_TYPES) ? EXCITATORY : null, false, null, seed, List.of())
-        .withHidden(inputs == Inputs.PULSES ? HIDDEN : null);
+    FitSpec spec = new FitSpec().withInputs(inputs).withSeed(seed).withHidden(inputs == Inputs.PULSES ? HIDDEN : null);
+    spec.predict = has(Feature.PREDICTED_STIMULATION) ? List.of(CaseRecording.PREDICTED) : List.of();
+    spec.excitatory = has(Feature.GIVEN_TYPES) ? EXCITATORY : null;
+    return spec;
   }
 }

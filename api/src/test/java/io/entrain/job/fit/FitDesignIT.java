@@ -2,8 +2,8 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.network.CouplingOutcome;
@@ -15,7 +15,11 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.ResultInputs;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
-import io.entrain.sweep.SweptParameter;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.ReportRequest;
+import io.entrain.request.SweepRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An ablation stays the same method in a fit that is continued, in its sweeps and its report, and in a cross-validation. */
 class FitDesignIT {
-  private static final FitSpec SPEC = FitSpec.DEFAULT.withLoops(2).withSeed(7L);
+  private static final FitSpec SPEC = new FitSpec().withLoops(2).withSeed(7L);
   private static final DesignOverrides ABLATION = FitSettings.parse("calibration=false,max_test_trials=12");
   private static final JobContext CONTEXT = JobContext.local(1, JobListener.NONE);
 
@@ -49,9 +53,9 @@ class FitDesignIT {
         return true;
       }
     });
-    assertThatThrownBy(() -> FitJob.run(new FitJob.Request(network, recording, SPEC, ABLATION), cancelled))
+    assertThatThrownBy(() -> FitJob.run(FitRequest.of(network, recording, SPEC), ABLATION, cancelled))
         .isInstanceOf(CancellationException.class);
-    FitJob.run(new FitJob.Request(network, recording, FitSpec.DEFAULT), CONTEXT);
+    FitJob.run(FitRequest.of(network, recording, new FitSpec()), CONTEXT);
   }
 
   private void assertSameNetwork(Path other) {
@@ -70,7 +74,7 @@ class FitDesignIT {
   void shouldReportTheMethodWithoutReadingTheWarnings() throws IOException {
     Path summary = network.resolve(ProvenanceFile.FIT_SUMMARY);
     Files.writeString(summary, Files.readString(summary).replace("weakened", "scaled"));
-    assertThat(ReportJob.run(new ReportJob.Request(network, null, null), CONTEXT).file()).content(StandardCharsets.UTF_8)
+    assertThat(ReportJob.run(ReportRequest.of(network), CONTEXT).file()).content(StandardCharsets.UTF_8)
         .containsPattern("had \\d+ trials in one session, which were divided into \\d folds").contains("in bins of 50 ms")
         .contains("changed by these settings: " + ABLATION, "feedback loops were weakened", "-Dentrain.fit.design=" + ABLATION)
         .doesNotContain("errors of pilot runs");
@@ -78,22 +82,29 @@ class FitDesignIT {
 
   @Test
   void shouldRefuseAnotherDesignForATrainedNetwork() {
-    FitJob.Request other = new FitJob.Request(network, recording, SPEC, FitSettings.parse("regression=false"));
-    assertThatThrownBy(() -> FitJob.run(other, CONTEXT)).hasMessageContainingAll("regression=false", "was fitted with " + ABLATION);
+    FitRequest other = FitRequest.of(network, recording, SPEC);
+    assertThatThrownBy(() -> FitJob.run(other, FitSettings.parse("regression=false"), CONTEXT))
+        .hasMessageContainingAll("regression=false", "was fitted with " + ABLATION);
+  }
+
+  private static SweepJob.Result initialise(String... values) {
+    SweepRequest sweep = populateCommand(new SweepRequest(), network.toString(), "-n=1", "--ntrials=2");
+    sweep.set = List.of(values);
+    sweep.initialiseOnly = true;
+    return SweepJob.run(sweep, CONTEXT);
   }
 
   @Test
   void shouldSweepWithTheDesignOfTheFit() {
     SweepJob.Result result =
-        SweepJob.run(new SweepJob.Request(network, List.of(SweptParameter.parse("seed = 7", "test")), 1, 2, null, true), CONTEXT);
+        initialise("seed = 7");
     assertSameNetwork(network.resolve("sweep/seed=7"));
     assertThat(result.warnings()).noneMatch(warning -> warning.message().contains("earlier release"));
   }
 
   @Test
   void shouldSweepAStimulusThatBeginsAfterTheShortLeadIn() {
-    List<SweptParameter> swept = List.of(SweptParameter.parse("seed = 7", "test"), SweptParameter.parse("stim_on = 900 ms", "test"));
-    SweepJob.Result result = SweepJob.run(new SweepJob.Request(network, swept, 1, 2, null, true), CONTEXT);
+    SweepJob.Result result = initialise("seed = 7", "stim_on = 900 ms");
     assertThat(StoredNetwork.in(result.networks().getFirst().directory()).config().time().stimOffMs()).isEqualTo(1000);
     assertThat(result.warnings()).anyMatch(warning -> warning.message().contains("needs a longer lead-in"));
   }
@@ -101,11 +112,12 @@ class FitDesignIT {
   @Test
   void shouldKeepTheDesignOfACrossValidationForFurtherSeeds() {
     Path study = folder.resolve("study");
-    CrossValidationJob.run(new CrossValidationJob.Request(study, recording, SPEC.withSeed(6L), 1, ABLATION), CONTEXT);
-    CrossValidationJob.run(new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 2), CONTEXT);
+    CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC.withSeed(6L), 1), ABLATION, CONTEXT);
+    CrossValidationJob.run(CrossValidateRequest.of(study, recording, new FitSpec(), 2), CONTEXT);
     assertSameNetwork(study.resolve("fold1-seed7"));
-    CrossValidationJob.Request other =
-        new CrossValidationJob.Request(study, recording, FitSpec.DEFAULT, 3, FitSettings.parse("loops=9"));
-    assertThatThrownBy(() -> CrossValidationJob.run(other, CONTEXT)).hasMessageContaining("was fitted with " + ABLATION);
+    CrossValidateRequest other =
+        CrossValidateRequest.of(study, recording, new FitSpec(), 3);
+    assertThatThrownBy(() -> CrossValidationJob.run(other, FitSettings.parse("loops=9"), CONTEXT))
+        .hasMessageContaining("was fitted with " + ABLATION);
   }
 }

@@ -3,6 +3,7 @@ package io.entrain.job.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.Entrain;
 import io.entrain.ExportOptions;
@@ -10,7 +11,6 @@ import io.entrain.LearningCurve;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.hdf5.Hdf5File;
@@ -26,8 +26,10 @@ import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Recipe;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.SweepRequest;
 import io.entrain.simulation.NeuronPerturbation;
-import io.entrain.sweep.SweptParameter;
 import io.entrain.training.FewTrials;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrialBatch;
@@ -58,11 +60,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A fit with couplings gives the same results however it is interrupted. */
 @ExtendWith(FewTrials.class)
 class FitJobIT {
-  private static final FitSpec SPEC = new FitSpec(2, null, List.of(), List.of(), null, false, 12, 7L, List.of());
+  private static final FitSpec SPEC = new FitSpec().withFold(2).withLoops(12).withSeed(7L);
 
   /** With so large a penalty on its inputs, and no tonic ones, a network follows the responses badly and gives up couplings. */
   private static final FitSpec HAMPERED =
-      new FitSpec(2, null, List.of(), List.of(), null, false, 4, 7L, List.of("penlamFF = 1000", "feedforward_rates.args.tonic = 0"));
+      new FitSpec().withFold(2).withLoops(4).withSeed(7L).withSettings(List.of("penlamFF = 1000", "feedforward_rates.args.tonic = 0"));
 
   private static final String PILOT_TRIALS = "trials of the pilot run";
 
@@ -88,7 +90,7 @@ class FitJobIT {
   @BeforeAll
   static void fit() throws IOException {
     recording = CoupledRecording.write(shared);
-    undisturbed = FitJob.run(new FitJob.Request(shared.resolve("network"), recording, SPEC), JobContext.local(null, JobListener.NONE));
+    undisturbed = FitJob.run(FitRequest.of(shared.resolve("network"), recording, SPEC), JobContext.local(null, JobListener.NONE));
   }
 
   private Path network() {
@@ -100,7 +102,7 @@ class FitJobIT {
       trainings.incrementAndGet();
       return JobContext.Trainer.LOCAL.train(request, backend, threads, events);
     };
-    return FitJob.run(new FitJob.Request(directory, recording, spec), new JobContext(1, null, counting, listener));
+    return FitJob.run(FitRequest.of(directory, recording, spec), new JobContext(1, null, counting, listener));
   }
 
   private FitJob.Result fit(FitSpec spec) {
@@ -145,7 +147,7 @@ class FitJobIT {
 
   private void assertSweepHasTheSameTargets() {
     SweepJob.run(
-        new SweepJob.Request(network(), List.of(SweptParameter.parse("seed = 7", "test")), 2, 2, null, false),
+        populateCommand(new SweepRequest(), network().toString(), "--set=seed = 7", "-n=2", "--ntrials=2"),
         JobContext.local(1, JobListener.NONE));
     assertThat(network().resolve("sweep/seed=7/utarg.h5")).hasSameBinaryContentAs(network().resolve("utarg.h5"));
     assertThat(digests(network().resolve("sweep/seed=7"))).isEqualTo(digests(network()).subList(0, 2));
@@ -162,11 +164,11 @@ class FitJobIT {
   void shouldKeepTheChoiceAgainstTrialCurrents() {
     kill(SPEC.withLoops(2).withVariability(false), PILOT_TRIALS, 1);
 
-    fit(FitSpec.DEFAULT);
+    fit(new FitSpec());
 
     assertThat(network().resolve("X_trial.h5")).doesNotExist();
     assertThat(Recipe.of(StoredNetwork.in(network()), 2).getLast()).contains("--no-variability");
-    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(true))).hasMessageContaining("was fitted without trial currents");
+    assertThatThrownBy(() -> fit(new FitSpec().withVariability(true))).hasMessageContaining("was fitted without trial currents");
   }
 
   @Test
@@ -225,7 +227,7 @@ class FitJobIT {
   void shouldContinueWithoutOptionsAfterAKillInEachStage(String phase, int times, int repeated) {
     kill(SPEC, phase, times);
     trainings.set(0);
-    assertEqualTo(shared.resolve("network"), undisturbed, fit(FitSpec.DEFAULT));
+    assertEqualTo(shared.resolve("network"), undisturbed, fit(new FitSpec()));
     assertThat(pilotRuns).hasValue(repeated);
     assertThat(trainings).hasValue(1);
     assertSweepHasTheSameTargets();
@@ -234,7 +236,8 @@ class FitJobIT {
   @Test
   void shouldRefuseTrialCurrentsThatTheNetworkCannotHave() {
     Path network = temporary.resolve("balanced");
-    FitSpec spec = new FitSpec(2, RecordedNetwork.Inputs.NONE, List.of(), List.of(), null, true, 2, 7L, List.of("K = 2"));
+    FitSpec spec = populateCommand(new FitSpec(), "--no-couplings").withFold(2).withInputs(RecordedNetwork.Inputs.NONE).withLoops(2)
+        .withSeed(7L).withSettings(List.of("K = 2"));
     assertThatThrownBy(() -> fit(network, spec.withVariability(true))).hasMessageContainingAll("static synapses", "`no_variability`");
     assertThat(network.resolve("learning-curve.csv")).doesNotExist();
   }
@@ -242,7 +245,8 @@ class FitJobIT {
   /** Without inputs, there is no regression, so the pilot runs are trained. */
   @Test
   void shouldContinueAPilotRunThatWasCancelledFromItsCheckpoint() {
-    FitSpec spec = new FitSpec(2, RecordedNetwork.Inputs.NONE, List.of(), List.of(), null, true, 12, 7L, List.of()).withVariability(true);
+    FitSpec spec = populateCommand(new FitSpec(), "--no-couplings").withFold(2).withInputs(RecordedNetwork.Inputs.NONE).withLoops(12)
+        .withSeed(7L).withVariability(true);
     FitJob.Result expected = fit(temporary.resolve("undisturbed"), spec);
     int pilots = trainings.getAndSet(0) - 1;
     List<Long> loops = new ArrayList<>();
@@ -261,7 +265,7 @@ class FitJobIT {
     };
     assertThatThrownBy(() -> fit(network(), spec, listener)).isInstanceOf(CancellationException.class);
     trainings.incrementAndGet();
-    assertEqualTo(temporary.resolve("undisturbed"), expected, fit(network(), FitSpec.DEFAULT, listener));
+    assertEqualTo(temporary.resolve("undisturbed"), expected, fit(network(), new FitSpec(), listener));
     assertThat(loops).isEqualTo(LongStream.range(0, 12L * pilots).map(loop -> loop % 12 + 1).boxed().toList());
   }
 
@@ -271,7 +275,7 @@ class FitJobIT {
     assertThat(expected.warnings()).anyMatch(warning -> warning.message().contains("are given up"));
     int all = pilotRuns.getAndSet(0);
     kill(HAMPERED, PILOT_TRIALS, 20 + 40 + 2);
-    assertEqualTo(temporary.resolve("undisturbed"), expected, fit(FitSpec.DEFAULT));
+    assertEqualTo(temporary.resolve("undisturbed"), expected, fit(new FitSpec()));
     assertThat(pilotRuns).hasValue(all - 2);
     assertSweepHasTheSameTargets();
   }
@@ -285,9 +289,9 @@ class FitJobIT {
 
   @Test
   void shouldKeepADrawnSeedAndTheChoiceAgainstCouplings() {
-    kill(new FitSpec(3, null, List.of(), List.of(), null, true, 2, null, List.of()), "estimating the recorded rates", 1);
-    Long seed = FitPlan.read(network()).orElseThrow().spec().seed();
-    assertThat(fit(FitSpec.DEFAULT).evaluation().orElseThrow().comparison().orElseThrow().heldOutFold()).isEqualTo(3);
+    kill(populateCommand(new FitSpec(), "--no-couplings").withFold(3).withLoops(2), "estimating the recorded rates", 1);
+    Long seed = FitPlan.read(network()).orElseThrow().spec().seed;
+    assertThat(fit(new FitSpec()).evaluation().orElseThrow().comparison().orElseThrow().heldOutFold()).isEqualTo(3);
     assertThat(Entrain.open(network()).config().seed()).isEqualTo(seed);
     assertThat(network().resolve("wpPenalty.h5")).doesNotExist();
   }
@@ -303,7 +307,7 @@ class FitJobIT {
   void shouldEstimateAgainIfTheUserHasEditedTheParameters() throws IOException {
     kill(SPEC, PILOT_TRIALS, 2);
     Files.writeString(network().resolve("entrain.conf"), "penlamFF = 0.5\n", StandardOpenOption.APPEND);
-    fit(FitSpec.DEFAULT);
+    fit(new FitSpec());
     assertThat(Entrain.open(network()).config().dynamics().learning().penlamFF()).isEqualTo(0.5);
   }
 
@@ -316,14 +320,14 @@ class FitJobIT {
 
   @Test
   void shouldForgetAnOptionThatWasRefused() throws IOException {
-    FitSpec wrong = new FitSpec(null, null, List.of("typo"), List.of(), null, false, null, null, List.of());
+    FitSpec wrong = populateCommand(new FitSpec(), "--events=typo");
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
     assertThat(network()).doesNotExist();
     kill(SPEC, PILOT_TRIALS, 2);
     Map<Path, String> before = checksums();
     assertThatThrownBy(() -> fit(wrong)).isInstanceOf(ConfigException.class);
     assertThat(checksums()).isEqualTo(before);
-    assertEqualTo(shared.resolve("network"), undisturbed, fit(FitSpec.DEFAULT));
+    assertEqualTo(shared.resolve("network"), undisturbed, fit(new FitSpec()));
   }
 
   @Test
@@ -341,7 +345,7 @@ class FitJobIT {
   @Test
   void shouldAskForTheGpusOfItsContextInThePilotRun() {
     JobContext context = new JobContext(1, 2, JobContext.Trainer.LOCAL, JobListener.NONE);
-    assertThatThrownBy(() -> FitJob.run(new FitJob.Request(network(), recording, SPEC), context)).hasMessageStartingWith("`gpu`=2");
+    assertThatThrownBy(() -> FitJob.run(FitRequest.of(network(), recording, SPEC), context)).hasMessageStartingWith("`gpu`=2");
     assertThat(FitPlan.read(network()).orElseThrow().decisions(FitPlan.Stage.CALIBRATION)).isEmpty();
   }
 }

@@ -8,10 +8,11 @@ import io.entrain.Entrain;
 import io.entrain.LearningCurve;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.fit.FitSpec;
 import io.entrain.job.CompareJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,12 +54,12 @@ class FitQualityIT {
   }
 
   private CompareJob.Result fit(String name, Path recording, FitSpec spec) {
-    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording, spec.withSeed(1L));
+    FitRequest request = FitRequest.of(folder.resolve(name), recording, spec.withSeed(1L));
     return FitJob.run(request, JobContext.local(null, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow();
   }
 
   private VarianceShare fit(String name, Path recording, int loops) {
-    return fit(name, recording, FitSpec.DEFAULT.withLoops(loops)).results().score();
+    return fit(name, recording, new FitSpec().withLoops(loops)).results().score();
   }
 
   /** Fits 40 unconnected units with six spikes in a trial. A random sign raises the rates of half of them, and lowers those of the rest. */
@@ -67,7 +68,7 @@ class FitQualityIT {
     Path recording = record(
         "session", 40, 1, signs.length,
         (unit, _, trial, ms) -> 20 + 10 * Math.sin(2 * Math.PI * ms / TRIAL_MS + unit) + (signs[trial] == unit % 2 ? changeHz : -changeHz));
-    return fit("network", recording, FitSpec.DEFAULT.withLoops(30).withVariability(true));
+    return fit("network", recording, new FitSpec().withLoops(30).withVariability(true));
   }
 
   /**

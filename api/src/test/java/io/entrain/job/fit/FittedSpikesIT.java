@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
@@ -11,7 +12,6 @@ import io.entrain.experiment.ConstantsFactory;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.TargetPlan;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.RicciardiTransfer;
@@ -21,9 +21,10 @@ import io.entrain.job.JobListener;
 import io.entrain.job.TestJob;
 import io.entrain.linalg.Quantiles;
 import io.entrain.linalg.Vectors;
-import io.entrain.metrics.SpikeFormat;
 import io.entrain.network.SynapseTable;
-import io.entrain.training.TestOptions;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.TestRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +72,9 @@ class FittedSpikesIT {
   }
 
   private FitJob.Result fit(String name, String design) {
-    FitJob.Request request =
-        new FitJob.Request(folder.resolve(name), folder.resolve("session.h5"), FitSpec.DEFAULT.withSeed(1L), FitSettings.parse(design));
-    return FitJob.run(request, JobContext.local(1, JobListener.NONE));
+    FitRequest request =
+        FitRequest.of(folder.resolve(name), folder.resolve("session.h5"), new FitSpec().withSeed(1L));
+    return FitJob.run(request, FitSettings.parse(design), JobContext.local(1, JobListener.NONE));
   }
 
   private SpikeTrains spikes(String file) {
@@ -105,8 +106,9 @@ class FittedSpikesIT {
       assertThat(medianFano(simulated, windowMs) / medianFano(recorded, windowMs)).as("in %d ms", windowMs).isBetween(0.85, 1.15);
     }
 
-    TestOptions.SpikeOutput output = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
-    TestJob.run(new TestJob.Request(folder.resolve("network"), 600, null, null, output), JobContext.local(1, JobListener.NONE));
+    TestJob.run(
+        populateCommand(new TestRequest(), folder.resolve("network").toString(), "-n=600", "--spikes=all"),
+        JobContext.local(1, JobListener.NONE));
     SpikeTrains requested = spikes("network/spikes.h5");
     assertThat(correlationInPairs(simulated)).isLessThan(-0.4);
     assertThat(correlationInPairs(requested)).isCloseTo(0, within(0.25));

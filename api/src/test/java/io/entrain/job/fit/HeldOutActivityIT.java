@@ -9,16 +9,16 @@ import io.entrain.LearningCurve;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.config.loading.GivenSettings;
-import io.entrain.fit.FitSpec;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
-import io.entrain.provenance.InitSources;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
 import io.entrain.training.FewTrials;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,13 +87,13 @@ class HeldOutActivityIT {
   }
 
   private ComparisonResults compare(String name, Path recording, FitSpec spec) {
-    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording, spec.withLoops(4).withSeed(1L));
+    FitRequest request = FitRequest.of(folder.resolve(name), recording, spec.withLoops(4).withSeed(1L));
     return FitJob.run(request, JobContext.local(1, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow().results();
   }
 
   private void assertFitsAlike(List<Path> recordings) {
-    VarianceShare usual = compare("usual", recordings.getFirst(), FitSpec.DEFAULT).score();
-    VarianceShare changed = compare("changed", recordings.getLast(), FitSpec.DEFAULT).score();
+    VarianceShare usual = compare("usual", recordings.getFirst(), new FitSpec()).score();
+    VarianceShare changed = compare("changed", recordings.getLast(), new FitSpec()).score();
     assertThat(usual.trials()).isEqualTo(VarianceShare.HELD_OUT);
     assertThat(changed.explained()).isNotEqualTo(usual.explained());
     assertSameFiles("entrain.conf", "utarg.h5", "wpWeightIn.h5", "X_trial.h5");
@@ -125,13 +125,13 @@ class HeldOutActivityIT {
     Path recording = usualAndChanged(40, true).getLast();
     double[] scales = ConvertedRecording.session(recording).orElseThrow().neurons().numbers("scale_without_fold1");
     double[] storedHz = ConvertedRecording.session(recording).orElseThrow().neurons().numbers("rate");
-    double[] scoredHz = compare("network", recording, FitSpec.DEFAULT).comparison().recorded().ratesHz();
+    double[] scoredHz = compare("network", recording, new FitSpec()).comparison().recorded().ratesHz();
     assertThat(scoredHz[0]).isCloseTo(storedHz[0] * scales[0], withinPercentage(1)).isGreaterThan(1.5 * storedHz[0]);
   }
 
   @Test
   void shouldGiveNoScoreIfAllTrialsWereLearned() throws IOException {
-    ComparisonResults results = compare("network", convert("usual", activity(40), 40, false), FitSpec.DEFAULT.withFold(0));
+    ComparisonResults results = compare("network", convert("usual", activity(40), 40, false), new FitSpec().withFold(0));
     assertThat(results.score().hasSignal()).isTrue();
     assertThat(results.score().explained().value()).isNaN();
     assertThat(Arrays.stream(results.comparison().explained())).hasSize(UNITS).allMatch(share -> share.isNaN());
@@ -142,8 +142,8 @@ class HeldOutActivityIT {
   void shouldLearnNothingThroughSmoothing() throws IOException {
     for (Path recording : usualAndChanged(WINDOW_FRAMES, false)) {
       Path directory = folder.resolve(recording.getFileName().toString().replace(".h5", ""));
-      GivenSettings seed = new GivenSettings("test", List.of("seed = 1"));
-      InitJob.Request request = new InitJob.Request(directory, InitSources.ofRates(recording, 1, null), seed, Inputs.TILED, null);
+      InitRequest request = InitRequest.of(directory, InitSources.ofRates(recording, 1, null));
+      request.set = List.of("seed = 1");
       InitJob.run(request, JobContext.local(1, JobListener.NONE));
     }
     assertSameFiles("utarg.h5");

@@ -3,6 +3,7 @@ package io.entrain.job.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
@@ -10,7 +11,6 @@ import io.entrain.Perturbation;
 import io.entrain.Weights;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.config.ConfigException;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
@@ -18,6 +18,8 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.SyntheticSessions;
 import io.entrain.job.Warning;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import io.entrain.verdict.Verdict;
@@ -70,11 +72,13 @@ class ParadoxicalLightIT {
         ConvertOptions.defaults().trials(tables.table("trials", "start_time,stop_time,light", trials)).window(0, 0.5).folds(3)
             .stimulations(lights);
     Path recording = Entrain.convert(tables.table("spikes", "unit,time,type", spikes), folder.resolve("session.h5"), options).file();
-    return FitJob.run(new FitJob.Request(network(), recording, spec, FEW_TRIALS), JobContext.local(1, JobListener.NONE));
+    return FitJob.run(FitRequest.of(network(), recording, spec), FEW_TRIALS, JobContext.local(1, JobListener.NONE));
   }
 
   private static FitSpec spec(@Nullable String excitatory) {
-    return new FitSpec(null, null, List.of(), List.of("strong"), excitatory, false, null, 1L, List.of());
+    FitSpec spec = populateCommand(new FitSpec(), "--predict=strong", "--seed=1");
+    spec.excitatory = excitatory;
+    return spec;
   }
 
   private Path network() {

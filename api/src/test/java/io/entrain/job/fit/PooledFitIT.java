@@ -4,6 +4,7 @@ import static io.entrain.job.SyntheticSessions.TUNED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConversionResult;
 import io.entrain.ConvertOptions;
@@ -13,7 +14,6 @@ import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.StimulationEffect;
-import io.entrain.fit.FitSpec;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CoupledRecording;
@@ -25,6 +25,9 @@ import io.entrain.linalg.Vectors;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.recording.ConvertedRecording;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import io.entrain.verdict.SessionEffect;
@@ -48,7 +51,7 @@ class PooledFitIT {
   }
 
   private CompareJob.Result fit(String name, ConversionResult recording, int loops, int threads) {
-    FitJob.Request request = new FitJob.Request(folder.resolve(name), recording.file(), FitSpec.DEFAULT.withSeed(1L).withLoops(loops));
+    FitRequest request = FitRequest.of(folder.resolve(name), recording.file(), new FitSpec().withSeed(1L).withLoops(loops));
     return FitJob.run(request, JobContext.local(threads, JobListener.NONE)).evaluation().orElseThrow().comparison().orElseThrow();
   }
 
@@ -81,7 +84,7 @@ class PooledFitIT {
         .init(InitOptions.rates(recording));
     Path table = data.table("scan", "silence,from", List.of("1:2,cue", "1:2,go+10ms"));
     Change silence = new Change.Silence("1:2");
-    for (PerturbJob.Request request : List.of(
+    for (PerturbRequest request : List.of(
         request(silence, "go-50ms", null), request(new InputChange.Shift("go", 50), null, null),
         request(new InputChange.Strength("go", 0), null, null), request(null, null, table))) {
       assertThatThrownBy(() -> PerturbJob.run(request, JobContext.local(1, JobListener.NONE))).hasMessageContainingAll(
@@ -91,8 +94,14 @@ class PooledFitIT {
     assertThat(PerturbJob.run(request(silence, "cue", null), JobContext.local(1, JobListener.NONE)).effects()).hasSize(1);
   }
 
-  private PerturbJob.Request request(@Nullable Change change, @Nullable String from, @Nullable Path table) {
-    return new PerturbJob.Request(folder.resolve("network"), change, from, null, table, 2, 0, null, null, null);
+  private PerturbRequest request(@Nullable Change change, @Nullable String from, @Nullable Path table) {
+    PerturbRequest request = populateCommand(new PerturbRequest(), folder.resolve("network").toString(), "-n=2");
+    request.from = from;
+    request.perturbations = table;
+    if (change != null) {
+      populateCommand(request.change, "--" + change.text().replaceFirst(" ", "="));
+    }
+    return request;
   }
 
   private String withGo(String name, double goS) {
@@ -168,7 +177,8 @@ class PooledFitIT {
         ConvertOptions.defaults().folds(4).stimulations(stimulations), silenced("a", 8, "off", "on"), silenced("dark", 20, "off"),
         silenced("b", 12, "off", "on"));
     fit("network", study, 30, 2);
-    PerturbationEffect effect = Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3,7:9,13:15").between("200ms", "400ms"));
+    PerturbationEffect effect =
+        Entrain.open(folder.resolve("network")).perturb(Perturbation.silence("1:3,7:9,13:15").between("200ms", "400ms"));
     List<EffectVerdict> sessions = effect.sessions().stream().map(SessionEffect::effect).toList();
     assertThat(sessions).extracting(EffectVerdict::reason).containsExactly(Reason.CONFIRMED, Reason.NO_TRIALS, Reason.CONFIRMED);
     EffectVerdict pooled = effect.verdicts().getFirst();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.Entrain;
 import io.entrain.FitOptions;
@@ -15,7 +16,6 @@ import io.entrain.config.ConfigException;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.TaskTables;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
@@ -29,8 +29,11 @@ import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.SweepRequest;
 import io.entrain.sweep.NetworkResult;
-import io.entrain.sweep.SweptParameter;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Verdict;
 import java.io.IOException;
@@ -49,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A network with pulses generates the activity of a memory task. */
 class PulseFitIT {
   private static final int HIDDEN = 192;
-  private static final FitSpec SPEC = FitSpec.DEFAULT.withInputs(Inputs.PULSES).withHidden(HIDDEN).withSeed(7L);
+  private static final FitSpec SPEC = new FitSpec().withInputs(Inputs.PULSES).withHidden(HIDDEN).withSeed(7L);
   private static final DesignOverrides FEW_TRIALS = FitSettings.parse("max_pilot_trials=100,max_test_trials=60");
 
   @TempDir
@@ -70,7 +73,7 @@ class PulseFitIT {
   }
 
   private static FitJob.Evaluation fit(Path directory, Path file, FitSpec spec, JobContext context) {
-    return FitJob.run(new FitJob.Request(directory, file, spec, FEW_TRIALS), context).evaluation().orElseThrow();
+    return FitJob.run(FitRequest.of(directory, file, spec), FEW_TRIALS, context).evaluation().orElseThrow();
   }
 
   private FitJob.Evaluation fit(FitSpec spec) {
@@ -140,7 +143,7 @@ class PulseFitIT {
 
   @Test
   void shouldShowThatTiledInputsHoldTheMemory() {
-    Ablation ablation = fit(FitSpec.DEFAULT.withSeed(7L)).ablation().orElseThrow();
+    Ablation ablation = fit(new FitSpec().withSeed(7L)).ablation().orElseThrow();
     assertThat(ablation.withoutRecurrence()).isGreaterThan(0.8);
     assertThat(ablation.withoutRecordedOutputs()).isNull();
     assertThat(ablation.text()).endsWith("it mainly replays its inputs.");
@@ -170,13 +173,13 @@ class PulseFitIT {
     for (String phase : List.of(Reporter.PILOT_RUN, Reporter.TRAINING, "trials with cut synapses")) {
       assertThatThrownBy(() -> fit(killed, recording, SPEC, killedIn(phase))).hasMessage("killed");
     }
-    assertThat(fit(FitSpec.DEFAULT).ablation()).isEqualTo(fitted.ablation());
+    assertThat(fit(new FitSpec()).ablation()).isEqualTo(fitted.ablation());
     assertThat(digests(killed)).isEqualTo(digests(network));
     assertThat(fit(killed, recording, SPEC, killedIn("trials with cut synapses")).ablation()).isEqualTo(fitted.ablation());
     assertThat(Entrain.fit(killed, recording, FitOptions.defaults().inputs("pulses").hidden(HIDDEN)).ablation())
         .isEqualTo(fitted.ablation());
     assertThatThrownBy(() -> fit(SPEC.withHidden(10))).hasMessageContainingAll("`hidden` 10", "Ni = 192");
-    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withVariability(false))).hasMessageContaining("was fitted with `variability`");
+    assertThatThrownBy(() -> fit(new FitSpec().withVariability(false))).hasMessageContaining("was fitted with `variability`");
   }
 
   @Test
@@ -204,9 +207,10 @@ class PulseFitIT {
 
   @Test
   void shouldSweepTheNumberOfHiddenNeurons() {
-    List<SweptParameter> parameters = List.of(SweptParameter.parse("Ni = 0, 192", "test"), SweptParameter.parse("seed = 7", "test"));
+    SweepRequest sweep =
+        populateCommand(new SweepRequest(), network.toString(), "--set=Ni = 0, 192", "--set=seed = 7", "-n=2", "--ntrials=2");
     List<NetworkResult> swept =
-        SweepJob.run(new SweepJob.Request(network, parameters, 2, 2, null, false), JobContext.local(1, JobListener.NONE)).networks();
+        SweepJob.run(sweep, JobContext.local(1, JobListener.NONE)).networks();
     assertThat(swept).extracting(NetworkResult::state).containsOnly(NetworkResult.State.COMPLETE);
     assertThat(Entrain.open(swept.getFirst().directory()).config().population().neurons()).isEqualTo(MemoryRecording.UNITS);
     assertThat(digests(swept.getLast().directory())).isEqualTo(digests(network).subList(0, 2));
@@ -222,12 +226,12 @@ class PulseFitIT {
 
   @Test
   void shouldRefuseOptionsThatDoNotSuitTheInputs() {
-    FitSpec coupled = new FitSpec(null, Inputs.PULSES, List.of(), List.of(), null, false, null, null, List.of(), true, null);
+    FitSpec coupled = populateCommand(new FitSpec(), "--couplings").withInputs(Inputs.PULSES);
     assertThatThrownBy(() -> fit(coupled)).hasMessageStartingWith("`couplings`: a network with `inputs` pulses");
     assertThatThrownBy(
-        () -> CrossValidationJob.run(new CrossValidationJob.Request(folder, recording, coupled, 1), JobContext.local(1, JobListener.NONE)))
+        () -> CrossValidationJob.run(CrossValidateRequest.of(folder, recording, coupled, 1), JobContext.local(1, JobListener.NONE)))
         .hasMessageStartingWith("`couplings`");
-    assertThatThrownBy(() -> fit(FitSpec.DEFAULT.withHidden(10))).hasMessageContaining("only a network with `inputs` pulses");
+    assertThatThrownBy(() -> fit(new FitSpec().withHidden(10))).hasMessageContaining("only a network with `inputs` pulses");
     assertThatThrownBy(() -> SPEC.withHidden(5000)).hasMessage("`hidden` 5000: must be from 0 to 4096");
   }
 

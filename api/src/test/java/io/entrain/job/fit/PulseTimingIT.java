@@ -12,13 +12,15 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.TaskTables;
 import io.entrain.experiment.VariedTrials;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Warning;
 import io.entrain.network.NeuronRange;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,11 +52,13 @@ class PulseTimingIT {
   @BeforeAll
   static void fitOnce() throws IOException {
     network = folder.resolve("network");
-    FitSpec spec = FitSpec.DEFAULT.withInputs(Inputs.PULSES).withHidden(320).withSeed(3L)
+    FitSpec spec = new FitSpec().withInputs(Inputs.PULSES).withHidden(320).withSeed(3L)
         .withSettings(List.of("feedforward_rates.args.mixtures = \"1&2\""));
     Path recording = MemoryRecording.write(folder, SIDES, 1700, 1, PulseTimingIT::rateHz);
-    FitJob.Request request = new FitJob.Request(network, recording, spec, FitSettings.parse("max_pilot_trials=40,max_test_trials=60"));
-    shifts = FitJob.run(request, JobContext.local(2, JobListener.NONE)).evaluation().orElseThrow().ablation().orElseThrow().shifts();
+    FitRequest request = FitRequest.of(network, recording, spec);
+    DesignOverrides design = FitSettings.parse("max_pilot_trials=40,max_test_trials=60");
+    shifts =
+        FitJob.run(request, design, JobContext.local(2, JobListener.NONE)).evaluation().orElseThrow().ablation().orElseThrow().shifts();
   }
 
   private static double rateHz(int unit, int side, int ms) {

@@ -9,7 +9,6 @@ import io.entrain.Perturbation;
 import io.entrain.PerturbationEffect;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.experiment.ExperimentFiles;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
@@ -18,6 +17,8 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.Reason;
 import java.nio.file.Files;
@@ -50,11 +51,14 @@ class StimulatedFitIT {
   }
 
   private static FitSpec spec(boolean noCouplings, String... predicted) {
-    return new FitSpec(null, null, List.of(), List.of(predicted), null, noCouplings, null, null, List.of()).withSeed(3L);
+    FitSpec spec = new FitSpec().withSeed(3L);
+    spec.predict = List.of(predicted);
+    spec.noCouplings = noCouplings;
+    return spec;
   }
 
   private static FitJob.Result fit(Path directory, Path file, FitSpec spec, JobContext context) {
-    return FitJob.run(new FitJob.Request(directory, file, spec, FEW_TRIALS), context);
+    return FitJob.run(FitRequest.of(directory, file, spec), FEW_TRIALS, context);
   }
 
   private FitJob.Result fit(Path file, FitSpec spec) {
@@ -131,7 +135,7 @@ class StimulatedFitIT {
     };
     assertThatThrownBy(() -> fit(folder.resolve("network"), recording, spec(false, "both"), JobContext.local(1, killer)))
         .hasMessage("killed");
-    assertThat(scores(fit(recording, FitSpec.DEFAULT))).isEqualTo(scores(fitted));
+    assertThat(scores(fit(recording, new FitSpec()))).isEqualTo(scores(fitted));
   }
 
   @Test

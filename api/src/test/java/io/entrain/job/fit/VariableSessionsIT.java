@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
@@ -11,7 +12,6 @@ import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.events.SessionEvents;
@@ -22,6 +22,8 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.SyntheticSessions;
 import io.entrain.job.Warning;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,12 +89,12 @@ class VariableSessionsIT {
 
   private FitJob.Result fit(Path recording, FitSpec spec, String design) {
     return FitJob.run(
-        new FitJob.Request(folder.resolve("network"), recording, spec.withSeed(1L), FitSettings.parse(design + ",weak_response_factor=1")),
+        FitRequest.of(folder.resolve("network"), recording, spec.withSeed(1L)), FitSettings.parse(design + ",weak_response_factor=1"),
         JobContext.local(1, JobListener.NONE));
   }
 
   private static FitSpec withoutCouplings(Inputs inputs) {
-    return new FitSpec(null, inputs, List.of("cue"), List.of(), null, true, null, null, List.of());
+    return populateCommand(new FitSpec(), "--events=cue", "--no-couplings").withInputs(inputs);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.entrain.job.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.files.Json;
 import io.entrain.files.RunLock;
@@ -15,8 +16,8 @@ import io.entrain.job.Warning;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.Release;
+import io.entrain.request.SweepRequest;
 import io.entrain.sweep.NetworkResult;
-import io.entrain.sweep.SweptParameter;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class SweepJobTest {
   }
 
   private SweepJob.Result sweep(int seeds, JobContext context) {
-    return SweepJob.run(new SweepJob.Request(directory, List.of(SweptParameter.seeds(seeds)), 1, 2, null, false), context);
+    return SweepJob.run(populateCommand(new SweepRequest(), directory.toString(), "--seeds=" + seeds, "-n=1", "--ntrials=2"), context);
   }
 
   @Test

@@ -1,13 +1,13 @@
 package io.entrain.cli.cluster;
 
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.security.CertificateAuthority;
 import io.entrain.cluster.security.KeyAlgorithm;
 import io.entrain.cluster.security.NodeCertificate;
 import io.entrain.cluster.security.NodeName;
 import io.entrain.cluster.security.Validity;
+import io.entrain.request.OptionConverters;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.entrain.client.TokenTransport;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.config.ConfigException;
+import io.entrain.request.Section;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class ClusterConnection {
       "\nno cluster was found on this machine; to use another one, give its --address and --token"
           + "\nto start a cluster on this machine, run 'mkdir -p runs && entrain node --root runs' in another terminal";
 
+  @Section("Connection to the cluster")
   @Option(
       names = "--address",
       paramLabel = "URL",

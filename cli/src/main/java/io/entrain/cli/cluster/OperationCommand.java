@@ -1,10 +1,10 @@
 package io.entrain.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.client.ControlClient;
 import io.entrain.client.OperationFollower;
+import io.entrain.request.OptionConverters;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

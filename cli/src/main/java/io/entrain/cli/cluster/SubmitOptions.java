@@ -2,14 +2,17 @@ package io.entrain.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Screen;
 import io.entrain.client.ControlClient;
 import io.entrain.client.JobSubmitter;
 import io.entrain.client.Submission;
 import io.entrain.cluster.run.Job;
-import java.nio.file.Path;
+import io.entrain.config.ConfigException;
+import io.entrain.request.OptionConverters;
+import io.entrain.request.RequestOption;
+import io.entrain.request.Section;
+import io.entrain.request.Submittable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,13 +21,11 @@ import picocli.CommandLine.ParameterException;
 
 /** The options with which a command leaves its work to a cluster. */
 public final class SubmitOptions extends ClusterConnection {
-  /** For the help. */
-  public static final String HEADING = "%nOn a cluster:%n";
-
   private static final List<String> ONLY_WITH_SUBMIT =
       List.of("--wait", "--as", "--nodes", "--priority", "--key", "--address", "--token", "--ca", "--insecure");
   private static final List<String> ONLY_WITHOUT_SUBMIT = List.of("--threads", "--gpu", "--progress");
 
+  @Section("On a cluster")
   @Option(
       names = "--submit",
       description = "Let a cluster do this. Files that only this machine has are sent; 'entrain fetch' brings the results back.")
@@ -73,11 +74,17 @@ public final class SubmitOptions extends ClusterConnection {
   }
 
   /** Submits a job, and returns the exit code. {@code json}: whether the user wants JSON. */
-  public int submit(BaseCommand command, Path directory, Job job, boolean json) {
+  public int submit(BaseCommand command, Submittable request, boolean json) {
+    for (RequestOption option : RequestOption.of(request.getClass())) {
+      if (!option.isSent() && option.declaration() != null && option.valueIn(request) != null) {
+        throw new ConfigException("`" + option.name() + "`: applies only to a job on this machine");
+      }
+    }
     ControlClient client = connect(command.spec());
     JsonNode run;
     try (TransferProgress progress = new TransferProgress(command.screen(json))) {
-      run = new JobSubmitter(client, progress).submit(directory.toString(), job, new Submission(as, priority, key, nodes));
+      run = new JobSubmitter(client, progress)
+          .submit(request.directory.toString(), Job.of(request), new Submission(as, priority, key, nodes));
     }
     RunOutput output = new RunOutput(command.out(), command.err(), json);
     output.printSubmitted(run, wait);

@@ -2,7 +2,6 @@ package io.entrain.cli.command;
 
 import io.entrain.cli.option.BackendOption;
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.DeviceVerdict;
 import io.entrain.cli.output.ExitCode;
@@ -12,6 +11,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.experiment.Experiment;
 import io.entrain.learning.DivergenceException;
 import io.entrain.plugin.PluginLoader;
+import io.entrain.request.OptionConverters;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.DeviceFailedException;
 import io.entrain.simulation.NetworkSize;

@@ -1,10 +1,10 @@
 package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.provenance.Release;
 import io.entrain.report.PageServer;
+import io.entrain.request.OptionConverters;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
+import io.entrain.request.OptionConverters;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.NetworkMemory;
 import io.entrain.training.DataSizes;

@@ -1,7 +1,6 @@
 package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.config.ConfigException;
@@ -9,6 +8,8 @@ import io.entrain.metrics.TestResultsFile;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
 import io.entrain.provenance.StoredResult;
+import io.entrain.request.NeuronList;
+import io.entrain.request.OptionConverters;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +38,9 @@ public final class PlotCommand extends BaseCommand {
   @Option(
       names = {"-i", "--neurons"},
       paramLabel = "I",
-      converter = OptionConverters.Neurons.Converter.class,
+      converter = OptionConverters.Neurons.class,
       description = "Neurons to draw, counted from 1; they must have been tested (default: those that the test has chosen).")
-  private OptionConverters.@Nullable Neurons neurons;
+  private @Nullable String neurons;
 
   @Override
   public Integer call() {
@@ -53,7 +54,7 @@ public final class PlotCommand extends BaseCommand {
     }
     DirectoryFigures.lastTest(directory, results).map(StoredResult::message).filter(message -> !message.isEmpty())
         .ifPresent(screen()::notice);
-    List<Path> written = DirectoryFigures.draw(directory, results, format, OptionConverters.Neurons.indices(neurons));
+    List<Path> written = DirectoryFigures.draw(directory, results, format, neurons == null ? null : NeuronList.parse("", neurons));
     if (written.isEmpty()) {
       throw missing(results);
     }

@@ -9,7 +9,6 @@ import io.entrain.cli.output.TrainOutput;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.conversion.ExampleSession;
 import io.entrain.files.SafeText;
-import io.entrain.fit.FitSpec;
 import io.entrain.job.Examples;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -20,7 +19,12 @@ import io.entrain.job.fit.ReportJob;
 import io.entrain.metrics.TestResults;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
-import io.entrain.provenance.InitSources;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
+import io.entrain.request.ReportRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +51,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     try (TrainOutput console = new TrainOutput(screen, null)) {
       JobContext context = console.context(threads);
       if (trained == 0) {
-        console.printResult(InitJob.run(InitJob.Request.of(directory, InitSources.GENERATED), context));
+        console.printResult(InitJob.run(InitRequest.of(directory, new InitSources()), context));
       } else {
         screen.line("Found a checkpoint of loop " + trained + ".");
       }
@@ -57,7 +61,7 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
       }
     }
     try (TestOutput console = new TestOutput(screen, format)) {
-      TestJob.Result test = TestJob.run(new TestJob.Request(directory, TEST_TRIALS, null, null, null), console.context(threads));
+      TestJob.Result test = TestJob.run(TestRequest.of(directory, TEST_TRIALS), console.context(threads));
       console.print(test);
       printFigures(test.results());
       printNextSteps();
@@ -99,14 +103,14 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     Path network = directory.resolve("network");
     Examples.prepareRecording(session);
     screen.line("Example: a synthetic recording, " + session);
-    FitJob.Request request = new FitJob.Request(network, session, FitSpec.DEFAULT.withLoops(loops).withSeed(SEED));
+    FitRequest request = FitRequest.of(network, session, new FitSpec().withLoops(loops).withSeed(SEED));
     try (FitOutput console = new FitOutput(screen, command, network, format)) {
       FitJob.Result result = FitJob.run(request, console.context(threads));
       console.print(result);
       if (result.evaluation().isEmpty()) {
         return ExitCode.INTERRUPTED;
       }
-      Path report = ReportJob.run(new ReportJob.Request(network, null, null), console.context(threads)).file();
+      Path report = ReportJob.run(ReportRequest.of(network), console.context(threads)).file();
       screen.line("Report  " + report);
       screen.line("");
       String silence = console.silenceCommand(ExampleSession.LIGHT.units(), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());

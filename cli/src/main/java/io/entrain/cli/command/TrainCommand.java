@@ -2,7 +2,6 @@ package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.GpuOption;
-import io.entrain.cli.option.OptionConverters;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.ResourceMonitor;
@@ -11,6 +10,8 @@ import io.entrain.cli.output.TrainOutput;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.job.TrainJob;
+import io.entrain.request.OptionConverters;
+import io.entrain.request.Section;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -46,6 +47,7 @@ public final class TrainCommand extends BaseCommand {
   @Parameters(paramLabel = "DIR", description = "Data directory, initialised by 'entrain init' or on a cluster.")
   private Path directory;
 
+  @Section("Hardware")
   @Option(
       names = "--shards",
       paramLabel = "S",
@@ -55,6 +57,7 @@ public final class TrainCommand extends BaseCommand {
           + "change results.")
   private int shards;
 
+  @Section("What is measured and shown")
   @Option(
       names = {"-m", "--monitor"},
       paramLabel = "SEC",

@@ -1,5 +1,7 @@
 package io.entrain.cli.option;
 
+import io.entrain.request.OptionConverters;
+import io.entrain.request.Section;
 import java.util.Map;
 import java.util.Stack;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,7 @@ public final class GpuOption {
   /** What {@code --gpu} without a number means: as many GPUs as the network needs, or processors. */
   private static final String AS_NEEDED = "as needed";
 
+  @Section("Hardware")
   @Option(
       names = "--gpu",
       paramLabel = "N",

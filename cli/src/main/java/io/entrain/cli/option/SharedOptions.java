@@ -1,12 +1,15 @@
 package io.entrain.cli.option;
 
+import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cli.output.Screen;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.request.OptionConverters;
+import io.entrain.request.Request;
+import io.entrain.request.Section;
 import io.entrain.training.NetworkTrainer;
 import io.entrain.training.TrainOptions;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,10 +17,6 @@ import picocli.CommandLine.Option;
 
 /** Options that several commands have in common. */
 public final class SharedOptions {
-  /** For the help of options that name a checkpoint. */
-  public static final String DEFAULT_CHECKPOINT =
-      "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
-
   private static final String PROGRESS = "With --output json: also print objects with the field 'progress' from time to time.";
 
   private SharedOptions() {}
@@ -41,7 +40,7 @@ public final class SharedOptions {
         given.until != null ? given.until : given.loops != null ? given.loops : 1,
         given.correlationInterval,
         given.saveBest,
-        OptionConverters.Checkpoint.point(given.restore),
+        RestorePoint.ofOption(given.restore),
         given.checkpointEvery,
         given.checkpointLoops,
         TrainOptions.ValidationInterval.of(given.validateEvery, given.validateTrials),
@@ -50,6 +49,7 @@ public final class SharedOptions {
 
   /** The option for the number of threads. */
   public static final class Threads {
+    @Section("Hardware")
     @Option(
         names = {"-t", "--threads"},
         paramLabel = "N",
@@ -81,12 +81,19 @@ public final class SharedOptions {
     @Option(
         names = SET,
         paramLabel = "KEY=VALUE",
-        description = "Set a parameter, as a last line of entrain.conf would do it: --set \"K = 100\". Can be repeated.")
+        description = Request.SET_HELP)
     private List<String> lines = List.of();
 
     public GivenSettings given() {
       return new GivenSettings(SET, lines);
     }
+  }
+
+  /** The options that say in which form a job is shown. */
+  public interface ScreenChoice {
+    boolean json();
+
+    Screen screen(BaseCommand command);
   }
 
   /** The option for results that programs can read. */
@@ -107,25 +114,21 @@ public final class SharedOptions {
     public boolean json() {
       return format == Format.JSON;
     }
-
-    public Screen screen(PrintWriter out, PrintWriter err) {
-      return Screen.of(json(), out, err);
-    }
   }
 
   /** The options for output of commands that take long before they print anything. */
-  public static final class OutputWithProgress extends Output {
+  public static final class OutputWithProgress extends Output implements ScreenChoice {
     @Option(names = "--progress", description = PROGRESS)
     private boolean progress;
 
     @Override
-    public Screen screen(PrintWriter out, PrintWriter err) {
-      return super.screen(out, err).withProgressAsJson(progress);
+    public Screen screen(BaseCommand command) {
+      return command.screen(json()).withProgressAsJson(progress);
     }
   }
 
   /** The options for output of commands that also have a brief result. */
-  public static final class BriefOutput {
+  public static final class BriefOutput implements ScreenChoice {
     @Option(
         names = {"-o", "--output"},
         paramLabel = "FORMAT",
@@ -136,10 +139,12 @@ public final class SharedOptions {
     @Option(names = "--progress", description = PROGRESS)
     private boolean progress;
 
+    @Override
     public boolean json() {
       return form == Screen.Form.JSON;
     }
 
+    @Override
     public Screen screen(BaseCommand command) {
       return command.screen(form).withProgressAsJson(progress);
     }
@@ -150,8 +155,8 @@ public final class SharedOptions {
     @Option(
         names = "--format",
         paramLabel = "F",
-        defaultValue = "pdf",
-        description = "Format of figures: pdf, svg or png (default: ${DEFAULT-VALUE}).")
+        defaultValue = Request.DEFAULT_FORMAT,
+        description = Request.FORMAT_HELP)
     private String name;
 
     public String name() {
@@ -161,6 +166,7 @@ public final class SharedOptions {
 
   /** Training options that {@code train} and {@code submit} have in common. */
   public static final class Training {
+    @Section(Section.MAIN)
     @Option(
         names = {"-n", "--nloops"},
         paramLabel = "N",
@@ -176,6 +182,7 @@ public final class SharedOptions {
             + "and does nothing when it is complete.")
     private @Nullable Integer until;
 
+    @Section("What is measured and shown")
     @Option(
         names = {"-c", "--correlation-interval"},
         paramLabel = "C",
@@ -184,6 +191,7 @@ public final class SharedOptions {
         description = "Measure the correlation in every C-th loop of each condition (default: ${DEFAULT-VALUE}).")
     private int correlationInterval;
 
+    @Section("Checkpoints")
     @Option(
         names = {"-s", "--save-best"},
         description = "Also keep the checkpoint with the highest correlation (with several conditions: their mean). With "
@@ -213,6 +221,7 @@ public final class SharedOptions {
         description = "Also save a checkpoint every C loops (default: only by time).")
     private int checkpointLoops;
 
+    @Section("What is measured and shown")
     @Option(
         names = "--validate-every",
         paramLabel = "C",
@@ -230,6 +239,7 @@ public final class SharedOptions {
         description = "Number of these trials, for each condition (default: ${DEFAULT-VALUE}).")
     private int validateTrials;
 
+    @Section("Early stopping")
     @Option(
         names = "--patience",
         paramLabel = "N",

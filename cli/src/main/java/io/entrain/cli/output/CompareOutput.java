@@ -31,6 +31,14 @@ public final class CompareOutput {
 
   private CompareOutput() {}
 
+  static void printAll(CompareJob.Result result, Format format, JobConsole console) {
+    print(result, console);
+    printDifference(result.results().score(), console.screen);
+    printScores(result.results().stimulationScores(), console.screen);
+    printJson(result, console.screen);
+    draw(result, format, console);
+  }
+
   public static void print(CompareJob.Result result, JobConsole console) {
     Screen screen = console.screen;
     result.period().ifPresent(screen::line);

@@ -6,12 +6,12 @@ import io.entrain.conversion.Conversion;
 import io.entrain.files.SafeText;
 import io.entrain.job.Warning;
 import io.entrain.job.convert.ConvertJob;
-import io.entrain.job.convert.ConvertSources;
 import io.entrain.recording.ConvertedRecording;
 import io.entrain.recording.ConvertedRecording.Timing;
 import io.entrain.recording.SessionNotes;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.Stimulation;
+import io.entrain.request.ConvertRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -34,12 +34,12 @@ public final class ConvertOutput extends JobConsole {
     super(screen);
   }
 
-  public void print(ConvertSources sources, ConvertJob.Result result) {
+  public void print(ConvertRequest request, ConvertJob.Result result) {
     Conversion conversion = result.conversion();
     screen.line(
-        sources.table() == null
-            ? result.format() + " " + SafeText.list(sources.paths(), 1, Path::toString)
-            : "sessions of " + sources.table());
+        request.sessions == null
+            ? result.format() + " " + SafeText.list(request.sources(), 1, Path::toString)
+            : "sessions of " + request.sessions);
     List<String> sessions = conversion.sessions().stream().map(SessionPart::name).toList();
     if (!sessions.isEmpty()) {
       screen.line("sessions: " + sessions.size() + " are used: " + SessionNotes.names(sessions));

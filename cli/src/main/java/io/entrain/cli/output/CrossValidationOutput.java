@@ -2,9 +2,7 @@ package io.entrain.cli.output;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.SafeText;
-import io.entrain.job.FailedFitException;
 import io.entrain.job.JobEvent;
-import io.entrain.job.PerturbJob;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
@@ -33,27 +31,13 @@ public final class CrossValidationOutput extends JobConsole {
     this.directory = directory;
   }
 
-  /** Runs and prints a cross-validation, and returns whether it is complete. {@code command}: what continues it. */
-  public static boolean run(CrossValidationJob.Request request, Screen screen, String command, Contexts contexts) {
-    try (CrossValidationOutput console = new CrossValidationOutput(screen, request.directory())) {
-      console.handleSignals(true);
-      CrossValidationJob.Result result = CrossValidationJob.run(request, contexts.of(console));
-      screen.result(result);
-      screen.logTo(request.directory().resolve(LOG));
-      console.print(result);
-      if (!result.complete()) {
-        screen.lineInEveryForm("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
-        return false;
-      }
-      FailedFitException.throwIfFailed(request.directory(), result.warnings());
-      return true;
-    }
-  }
-
-  /** Applies perturbations to all fits of a cross-validation, and prints their effects. */
-  static void perturb(PerturbJob.Request request, Screen screen, Contexts contexts) {
-    try (CrossValidationOutput console = new CrossValidationOutput(screen, request.directory())) {
-      console.print(PerturbFoldsJob.run(request, contexts.of(console)));
+  /** Prints the scores, or what continues the cross-validation if it was stopped. */
+  void printAll(CrossValidationJob.Result result, String command) {
+    screen.result(result);
+    screen.logTo(directory.resolve(LOG));
+    print(result);
+    if (!result.complete()) {
+      screen.lineInEveryForm("stopped with " + result.fits().size() + " complete fits; to continue: " + command);
     }
   }
 

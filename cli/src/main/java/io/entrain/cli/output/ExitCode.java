@@ -1,5 +1,6 @@
 package io.entrain.cli.output;
 
+import io.entrain.request.Request;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,9 +20,9 @@ public final class ExitCode {
   public static final String BAD_INPUT_TEXT = "2:invalid options, parameters or files";
   static final String UNREACHABLE_TEXT = "3:no node of the cluster can be reached";
   static final String NOT_AUTHORISED_TEXT = "4:the access token is missing or wrong";
-  public static final String INTERRUPTED_TEXT = "130:interrupted; the last complete checkpoint is kept";
+  public static final String INTERRUPTED_TEXT = Request.INTERRUPTED_HELP;
 
-  public static final String ENDED_EARLY_TEXT = "143:ended by SIGTERM before training started";
+  public static final String ENDED_EARLY_TEXT = Request.ENDED_EARLY_HELP;
 
   /** Exit codes of the JVM when a signal ends it. */
   private static final Map<String, String> OF_SIGNALS = Map.of("130", "interrupted by Ctrl-C", "143", "ended by SIGTERM");
@@ -29,8 +30,8 @@ public final class ExitCode {
   private ExitCode() {}
 
   /**
-   * The exit codes in the help of a command. Commands describe what differs from others: those that ask a cluster single codes, all others
-   * either all codes but those of signals, or none.
+   * The exit codes in the help of a command. Commands describe what differs from others: those that ask a cluster or run a request single
+   * codes, all others either all codes but those of signals, or none.
    *
    * @param asksCluster whether the command is a client of a cluster
    */
@@ -40,7 +41,7 @@ public final class ExitCode {
     codes.putAll(OF_SIGNALS);
     if (asksCluster) {
       add(codes, OK_TEXT, BAD_INPUT_TEXT, UNREACHABLE_TEXT, NOT_AUTHORISED_TEXT);
-    } else if (described.isEmpty()) {
+    } else if (described.isEmpty() || command.mixins().containsKey("request")) {
       add(codes, OK_TEXT, FAILED_TEXT, BAD_INPUT_TEXT);
     }
     if (command.findOption("--submit") != null) {

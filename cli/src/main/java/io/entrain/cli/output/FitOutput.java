@@ -8,7 +8,6 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.files.DerivedFiles;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
-import io.entrain.job.FailedFitException;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobEvent;
@@ -80,16 +79,6 @@ public final class FitOutput extends TrainOutput {
     this.directory = directory;
     this.format = format;
     figures = new DerivedFiles(message -> screen.notice(message + " So may other figures; the same command draws them again."));
-  }
-
-  /** Runs and prints a fit, and returns whether it is complete. {@code command}: what continues it. */
-  public static boolean run(FitJob.Request request, Screen screen, String command, Format format, Contexts contexts) {
-    try (FitOutput console = new FitOutput(screen, command, request.directory(), format)) {
-      FitJob.Result result = FitJob.run(request, contexts.of(console));
-      console.printAll(result);
-      FailedFitException.throwIfFailed(request.directory(), result.warnings());
-      return result.evaluation().isPresent();
-    }
   }
 
   @Override

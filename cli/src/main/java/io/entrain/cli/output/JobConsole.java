@@ -53,17 +53,6 @@ public class JobConsole implements JobListener, AutoCloseable {
     return outputs;
   }
 
-  /** Gives a job its context, once its console exists. */
-  @FunctionalInterface
-  public interface Contexts {
-    JobContext of(JobConsole console);
-
-    /** For a command, with the values of its options. */
-    static Contexts local(@Nullable Integer threads, @Nullable Integer gpus) {
-      return console -> console.context(threads, gpus, 1);
-    }
-  }
-
   /** The context of a job that trains with the actors of a cluster, on this number of shards. */
   public final JobContext context(@Nullable Integer threads, @Nullable Integer gpus, int shards) {
     JobContext.Trainer actors = (request, backend, count, listener) -> ActorTrainer

@@ -1,7 +1,6 @@
 package io.entrain.cli.output;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.files.SafeText;
@@ -12,25 +11,21 @@ import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.InputChange;
-import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.recording.RecordedTrials;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Prints what a perturbation changes in each condition. */
 public final class PerturbationOutput {
@@ -43,15 +38,6 @@ public final class PerturbationOutput {
           + "correlation with them is that of single trials, and is low in a period in which they hardly change.";
 
   private PerturbationOutput() {}
-
-  /** The change that the options name; null if {@code file} has the perturbations. */
-  public static @Nullable Change change(Map<String, String> changes, @Nullable Path file) {
-    if (changes.size() + (file == null ? 0 : 1) > 1) {
-      String options = Change.KINDS.stream().map(kind -> "--" + kind).collect(Collectors.joining(", "));
-      throw new ConfigException(options + ", --perturbations: only one can be given; the file can contain several");
-    }
-    return Change.ofOption(changes);
-  }
 
   /**
    * Names the neurons that were silenced or driven, and the areas of the others; empty if there are none, or if they are feed-forward

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the course and the results of a sweep. */
 public final class SweepOutput extends JobConsole {
-  /** The option that gives the values of a parameter. */
-  public static final String SET = "--set";
-
   /** Number of names that are shown in a line. */
   private static final int MAX_NAMES = 4;
 
@@ -83,8 +80,8 @@ public final class SweepOutput extends JobConsole {
     }
   }
 
-  /** Prints and draws the results, and returns the exit code. */
-  public int print(SweepJob.Result sweep, Format format) {
+  /** Prints and draws the results. */
+  void print(SweepJob.Result sweep, Format format) {
     handleSignals(false);
     endStep();
     List<NetworkResult> results = sweep.networks();
@@ -92,12 +89,14 @@ public final class SweepOutput extends JobConsole {
     printTables(results, sweep.folder());
     printFiles(sweep.files());
     printFiles(SweepFigure.write(KindSummary.of(results), sweep.folder(), format));
-    boolean stopped = results.stream().anyMatch(result -> result.state() == State.STOPPED);
-    if (stopped && !screen.isInBackground()) {
+    if (exitCode(sweep) == ExitCode.INTERRUPTED && !screen.isInBackground()) {
       screen.line("stopped; to continue, run the same command again");
     }
-    boolean failed = results.stream().anyMatch(result -> result.state() == State.FAILED);
-    return stopped ? ExitCode.INTERRUPTED : failed ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  static int exitCode(SweepJob.Result sweep) {
+    List<State> states = sweep.networks().stream().map(NetworkResult::state).toList();
+    return states.contains(State.STOPPED) ? ExitCode.INTERRUPTED : states.contains(State.FAILED) ? ExitCode.FAILED : ExitCode.OK;
   }
 
   private void printTables(List<NetworkResult> results, Path folder) {

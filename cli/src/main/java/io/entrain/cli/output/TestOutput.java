@@ -24,13 +24,6 @@ public final class TestOutput extends JobConsole {
     super(screen, figures);
   }
 
-  /** Runs and prints a test. {@code format}: of the figures; null: none are drawn. */
-  public static void run(TestJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
-    try (TestOutput console = new TestOutput(screen, format)) {
-      console.printAll(TestJob.run(request, contexts.of(console)), request.directory(), format);
-    }
-  }
-
   /** Prints the results and their files, and draws them unless {@code format} is null. */
   void printAll(TestJob.Result result, Path directory, @Nullable Format format) {
     print(result);

@@ -4,7 +4,6 @@ import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
-import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
@@ -66,21 +65,13 @@ public final class VerdictOutput extends JobConsole {
     this.figures = figures;
   }
 
-  /** Runs perturbations, and prints their verdicts. {@code format}: of the figures; null: none are drawn. */
-  public static void run(PerturbJob.Request request, Screen screen, @Nullable Format format, Contexts contexts) {
-    if (DirectoryIdentity.of(request.directory()) instanceof DirectoryIdentity.Study) {
-      CrossValidationOutput.perturb(request, screen, contexts);
-      return;
-    }
-    try (VerdictOutput console = new VerdictOutput(screen, request.directory(), format)) {
-      List<PerturbJob.Effect> effects = PerturbJob.run(request, contexts.of(console)).effects();
-      console.endStep();
-      screen.brief(() -> {
-        BriefResult brief = EffectsBrief.of(effects, console.takeUnseen());
-        brief.link(format == null ? "Tables" : "Figures", folderOf(effects.getFirst().files().getFirst()));
-        return brief;
-      });
-    }
+  void printBrief(PerturbJob.Result result) {
+    endStep();
+    screen.brief(() -> {
+      BriefResult brief = EffectsBrief.of(result.effects(), takeUnseen());
+      brief.link(figures == null ? "Tables" : "Figures", folderOf(result.effects().getFirst().files().getFirst()));
+      return brief;
+    });
   }
 
   @Override

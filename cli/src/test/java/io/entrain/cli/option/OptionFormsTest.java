@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
+import io.entrain.request.NeuronList;
+import io.entrain.request.OptionConverters;
 import io.entrain.training.TrainOptions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,15 +17,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
 class OptionFormsTest {
-  private final OptionConverters.Neurons.Converter neurons = new OptionConverters.Neurons.Converter();
+  private final OptionConverters.Neurons neurons = new OptionConverters.Neurons();
   private final OptionConverters.Time durations = new OptionConverters.Time();
   private final OptionConverters.Checkpoint checkpoints = new OptionConverters.Checkpoint();
 
   @Test
   void shouldCountNeuronsFrom1() {
-    assertThat(neurons.convert("1:4").zeroBased()).containsExactly(0, 1, 2, 3);
-    assertThat(neurons.convert("9,1,5:6").zeroBased()).containsExactly(8, 0, 4, 5);
-    assertThat(neurons.convert("1:2:6").zeroBased()).containsExactly(0, 2, 4);
+    assertThat(NeuronList.parse("", neurons.convert("1:4"))).containsExactly(0, 1, 2, 3);
+    assertThat(NeuronList.parse("", neurons.convert("9,1,5:6"))).containsExactly(8, 0, 4, 5);
+    assertThat(NeuronList.parse("", neurons.convert("1:2:6"))).containsExactly(0, 2, 4);
   }
 
   @ParameterizedTest
@@ -65,6 +67,6 @@ class OptionFormsTest {
 
   @Test
   void shouldReadTheNumberOfALoop() {
-    assertThat(OptionConverters.Checkpoint.point("12")).isEqualTo(new RestorePoint.Loop(12));
+    assertThat(RestorePoint.ofOption("12")).isEqualTo(new RestorePoint.Loop(12));
   }
 }

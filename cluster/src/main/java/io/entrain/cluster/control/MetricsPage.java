@@ -149,7 +149,7 @@ final class MetricsPage implements AutoCloseable {
   /** Only trainings and fits have loops of their own. */
   private RunGauge ofLoops(String name, String description, ToDoubleFunction<RunView.Progress> value) {
     return new RunGauge(
-        gauge(name, description), run -> run.settings().job() == null || run.settings().job() instanceof Job.Fit,
+        gauge(name, description), run -> run.settings().job() == null || run.settings().job().command().equals("fit"),
         run -> value.applyAsDouble(run.progress()));
   }
 

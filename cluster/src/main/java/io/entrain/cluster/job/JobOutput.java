@@ -1,8 +1,7 @@
 package io.entrain.cluster.job;
 
-import io.entrain.cluster.run.Job;
 import io.entrain.job.JobListener;
-import java.nio.file.Path;
+import io.entrain.request.Submittable;
 import java.util.function.Consumer;
 
 /** Prints what a submitted job reports, and draws its figures, as its command would.  */
@@ -19,6 +18,6 @@ public interface JobOutput extends JobListener, AutoCloseable {
   /** Found by {@link java.util.ServiceLoader}. Without one, jobs write their results, but no lines and no figures. */
   interface Provider {
     /** {@code lines}: receives the output; it may be called by several threads. */
-    JobOutput open(Job job, Path directory, Consumer<String> lines);
+    JobOutput open(Submittable request, Consumer<String> lines);
   }
 }

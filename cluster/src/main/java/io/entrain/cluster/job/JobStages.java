@@ -1,16 +1,10 @@
 package io.entrain.cluster.job;
 
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.cluster.run.Job;
-import io.entrain.config.ConfigException;
-import io.entrain.config.loading.GivenSettings;
-import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
-import io.entrain.job.NeuronList;
 import io.entrain.job.OtherNodes;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.SubtaskWorker;
@@ -21,21 +15,19 @@ import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.metrics.SpikeFormat;
 import io.entrain.output.OutputCheck;
 import io.entrain.parallel.ProgressListener;
-import io.entrain.perturbation.PerturbationChoice.Change;
-import io.entrain.perturbation.PerturbationOptions;
-import io.entrain.provenance.InitSources;
-import io.entrain.sweep.SweptParameter;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.InitRequest;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.SweepRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.TestOptions;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CancellationException;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a submitted job in this process, and stores its {@link JobResult}. */
 final class JobStages {
@@ -59,7 +51,7 @@ final class JobStages {
       return false;
     }
     try (JobOutput output = ServiceLoader.load(JobOutput.Provider.class).findFirst()
-        .map(provider -> provider.open(order.job(), order.directory(), supervisor::print)).orElse(JobOutput.NONE)) {
+        .map(provider -> provider.open(order.job().in(order.directory()), supervisor::print)).orElse(JobOutput.NONE)) {
       Optional<JobResult> result = new JobStages(order, supervisor, output).run();
       result.ifPresent(complete -> {
         complete.write(order.directory(), order.run());
@@ -71,65 +63,21 @@ final class JobStages {
 
   /** Returns the result; empty if the job was stopped. */
   private Optional<JobResult> run() {
-    return switch (order.job()) {
-      case Job.Init init -> Optional.of(JobResult.Initialised.of(shown(InitJob.run(request(init), context))));
-      case Job.Fit fit ->
-          JobResult.Fitted.of(shown(FitJob.run(new FitJob.Request(directory, Path.of(fit.recording()), fit.spec()), context)));
-      case Job.CrossValidate all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(request(all), context)));
-      case Job.Sweep sweep -> JobResult.Swept.of(shown(SweepJob.run(request(sweep), context)));
-      case Job.Test test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(request(test), context))));
-      case Job.Perturb perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
-          Optional.of(JobResult.Perturbed.of(shown(PerturbFoldsJob.run(request(perturb), context))));
-      case Job.Perturb perturb -> Optional.of(JobResult.Perturbed.of(shown(PerturbJob.run(request(perturb), context))));
+    return switch (order.job().in(directory)) {
+      case InitRequest init -> Optional.of(JobResult.Initialised.of(shown(InitJob.run(init, context))));
+      case FitRequest fit -> JobResult.Fitted.of(shown(FitJob.run(fit, context)));
+      case CrossValidateRequest all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(all, context)));
+      case SweepRequest sweep -> JobResult.Swept.of(shown(SweepJob.run(sweep, context)));
+      case TestRequest test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(test, context))));
+      case PerturbRequest perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
+          Optional.of(JobResult.Perturbed.of(shown(PerturbFoldsJob.run(perturb, context))));
+      case PerturbRequest perturb -> Optional.of(JobResult.Perturbed.of(shown(PerturbJob.run(perturb, context))));
     };
   }
 
   private <R> R shown(R result) {
     output.ended(result);
     return result;
-  }
-
-  private InitJob.Request request(Job.Init init) {
-    Inputs inputs = Inputs.parse(Objects.requireNonNullElse(init.inputs(), InitJob.DEFAULT_INPUTS));
-    return new InitJob.Request(directory, InitSources.ofLines(init.sources()), new GivenSettings("--set", init.set()), inputs, init.binS());
-  }
-
-  private CrossValidationJob.Request request(Job.CrossValidate all) {
-    return new CrossValidationJob.Request(directory, Path.of(all.recording()), all.spec(), all.seeds());
-  }
-
-  private SweepJob.Request request(Job.Sweep sweep) {
-    return new SweepJob.Request(
-        directory, SweptParameter.ofOptions(sweep.set(), sweep.seeds()), Objects.requireNonNullElse(sweep.loops(), SweepJob.DEFAULT_LOOPS),
-        Objects.requireNonNullElse(sweep.trials(), SweepJob.DEFAULT_TRIALS), null, false);
-  }
-
-  private TestJob.Request request(Job.Test test) {
-    String spikes = test.spikes();
-    SpikeFormat format = test.spikesFormat() == null ? SpikeFormat.SONATA : SpikeFormat.parse(test.spikesFormat());
-    return new TestJob.Request(
-        directory, Objects.requireNonNullElse(test.trials(), TestJob.DEFAULT_TRIALS),
-        test.neurons() == null ? null : NeuronList.parse("--neurons: ", test.neurons()), checkpoint(test.restore()),
-        spikes == null ? null : new TestOptions.SpikeOutput(spikes.equals("all") ? null : NeuronList.parse("--spikes: ", spikes), format));
-  }
-
-  private PerturbJob.Request request(Job.Perturb perturb) {
-    return new PerturbJob.Request(
-        directory, Change.ofOption(perturb.change()), perturb.from(), perturb.to(),
-        path(perturb.perturbations()),
-        Objects.requireNonNullElse(perturb.trials(), PerturbationOptions.TRIALS), perturb.controls(), checkpoint(perturb.restore()),
-        perturb.spikes() == null ? null : SpikeFormat.SONATA, path(perturb.recording()));
-  }
-
-  private static @Nullable Path path(@Nullable String file) {
-    return file == null ? null : Path.of(file);
-  }
-
-  private static @Nullable RestorePoint checkpoint(@Nullable String text) {
-    return text == null
-        ? null
-        : RestorePoint.parse(text)
-            .orElseThrow(() -> new ConfigException("--restore: '" + text + "' must be the number of a loop, 'best' or 'latest'"));
   }
 
   /** Follows the subtasks of a process that works for the first one. */

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@code openapi.json} with the routes of the server and with the records that it sends and receives. */
 class ApiDescriptionTest {
@@ -172,21 +171,16 @@ class ApiDescriptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Job.Init.class, Job.Sweep.class, Job.Fit.class, Job.CrossValidate.class, Job.Test.class, Job.Perturb.class})
-  void shouldDescribeTheFieldsOfEachJob(Class<?> type) {
-    assertThat(schema(type.getSimpleName() + "Job").path("properties").fieldNames()).toIterable()
-        .containsExactlyInAnyOrderElementsOf(Stream.concat(Stream.of("kind"), fields(type)).toList());
-  }
-
-  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock = """
-          {"job": {"kind": "shell", "recording": "s.h5"}}             | known type ids = [cross-validate, fit, init, perturb, sweep, test]
+          {"job": {"kind": "shell", "recording": "s.h5"}}             | must be one of [cross-validate, fit, init, perturb, sweep, test]
           {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | plugin: unknown field
-          {"job": {"kind": "fit"}}                                    | settings.job.recording: is missing
-          {"job": {"kind": "test", "trials": 0}}                      | settings.job.trials = 0: must be at least 1
-          {"job": {"kind": "perturb"}}                                | must have either one change
+          {"job": {"kind": "test", "trials": "2"}}                    | settings.job.trials: has a value of another type
+          {"job": {"kind": "test", "save_in": "elsewhere"}}           | settings.job.save_in: unknown field
+          {"job": {"kind": "test", "directory": "/"}}                 | settings.job.directory: unknown field
+          {"job": {"kind": "perturb", "change": {"mute": "10%"}}}     | settings.job.change.mute: unknown field
+          {"job": {"kind": "init", "sources": ["--rate=a.h5"]}}       | settings.job.sources: must be options of 'entrain init'
           {"job": {"kind": "test"}, "loops": 5}                       | cannot be combined with other settings
           """)
   void shouldRefuseJobsThatItDoesNotDescribe(String settings, String reason) {

@@ -1,6 +1,7 @@
 package io.entrain.cluster.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import akka.actor.ExtendedActorSystem;
 import akka.serialization.JSerializer;
@@ -15,6 +16,7 @@ import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
+import io.entrain.request.SweepRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,7 +135,9 @@ class UnsendableMessagesIT {
   void shouldFailAJobWithTheReason(Class<?> kind) throws Exception {
     SmallNetwork.init(root.resolve(kind.getSimpleName()));
     UNWRITABLE.set(kind);
-    String run = TestCluster.submit(leader, kind.getSimpleName(), RunOptions.of(new Job.Sweep(List.of(), 1, 1, 2, null)));
+    String run = TestCluster.submit(
+        leader, kind.getSimpleName(),
+        RunOptions.of(Job.of(populateCommand(new SweepRequest(), "net", "--seeds=1", "-n=1", "--ntrials=2"))));
     assertThat(reasonOfFailure(run)).isEqualTo(reason(kind));
   }
 

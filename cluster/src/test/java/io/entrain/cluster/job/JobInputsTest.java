@@ -2,17 +2,21 @@ package io.entrain.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.config.ConfigException;
-import io.entrain.fit.FitSpec;
+import io.entrain.files.Json;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.TestRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -47,7 +51,7 @@ class JobInputsTest {
   }
 
   private static Job perturbations(String file) {
-    return new Job.Perturb(Map.of(), file, null, null, null, 0, null, null, false, null, null);
+    return Job.of(populateCommand(new PerturbRequest(), "net", "--perturbations=" + file));
   }
 
   @Test
@@ -68,6 +72,22 @@ class JobInputsTest {
     assertRefused(Job.Fit.of("link.h5"), "new", "the nodes have no such file");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock = """
+          {"kind": "fit"}                                         | recording: is missing
+          {"kind": "fit", "recording": "a.h5", "set": [null]}     | set: must contain only texts
+          {"kind": "test", "trials": 0}                           | trials = 0: must be at least 1
+          {"kind": "test", "neurons": "first"}                    | must be neurons counted from 1
+          {"kind": "perturb"}                                     | a perturbation is missing
+          {"kind": "sweep", "seeds": 20000}                       | the sweep has 20000 networks
+          {"kind": "init", "sources": ["--wiring=../outside.h5"]} | the nodes have no such file
+          """)
+  void shouldOpenAJobWithAWrongValueButNotRunIt(String json, String reason) {
+    assertRefused(Json.readExact(json, Job.class), "net", reason);
+  }
+
   /** Messages about a table quote its cells. */
   @Test
   void shouldReadOnlyVisibleCsvFilesAsPerturbations() {
@@ -84,7 +104,7 @@ class JobInputsTest {
 
   @Test
   void shouldAcceptATestOfANewDirectoryOnlyAfterAFitWasSubmitted() throws IOException {
-    Job test = new Job.Test(null, null, null, null, null, false, null);
+    Job test = Job.of(populateCommand(new TestRequest(), "net"));
     assertRefused(test, "new", "no such directory with an entrain.conf");
     Files.createDirectories(host.resolve("root/new").resolve(RunRequest.JOB_FOLDER));
     assertThat(resolve(test, "new")).isEqualTo(test);
@@ -101,7 +121,7 @@ class JobInputsTest {
       })
   void shouldCheckTheParametersOfAFit(String directory, String line, String reason) {
     assertRefused(
-        new Job.Fit("session.h5", new FitSpec(null, null, List.of(), List.of(), null, false, null, null, List.of(line)), null),
+        Job.of(FitRequest.of(Path.of("net"), Path.of("session.h5"), new FitSpec().withSettings(List.of(line)))),
         directory, reason);
   }
 }

@@ -1,6 +1,7 @@
 package io.entrain.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,7 +26,6 @@ import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.files.Json;
 import io.entrain.files.RunLock;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.job.JobContext;
@@ -34,9 +34,11 @@ import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.sweep.SweptParameter;
-import io.entrain.training.TestOptions;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.SweepRequest;
+import io.entrain.request.TestRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -180,23 +182,23 @@ class LostMessagesIT {
       Files.writeString(directory.resolve("changes.csv"), "silence,drive,cut\n25%,,\n,1:20: 0.3,\n,,from.neuron < 40\n");
     }
     TestJob.Result test =
-        TestJob.run(new TestJob.Request(local, 10, null, null, new TestOptions.SpikeOutput(null, SpikeFormat.SONATA)), ALONE);
+        TestJob.run(populateCommand(new TestRequest(), local.toString(), "-n=10", "--spikes=all"), ALONE);
     PerturbJob.run(
-        new PerturbJob.Request(local, null, null, null, local.resolve("changes.csv"), 3, 0, null, null, null),
+        populateCommand(new PerturbRequest(), local.toString(), "--perturbations=" + local.resolve("changes.csv"), "-n=3"),
         ALONE);
-    SweepJob.run(new SweepJob.Request(local, List.of(SweptParameter.seeds(3)), 2, 2, null, false), ALONE);
+    SweepJob.run(populateCommand(new SweepRequest(), local.toString(), "--seeds=3", "-n=2", "--ntrials=2"), ALONE);
 
-    Job.Test submitted = new Job.Test(10, null, null, "all", null, true, null);
+    Job submitted = Job.of(populateCommand(new TestRequest(), "net", "-n=10", "--spikes=all", "--no-plot"));
     assertThat(complete("net", submitted)).as("divided by trials").isEqualTo(JobResult.Tested.of(test));
     assertSameFiles(remote, local, "(test|spikes)\\.h5", 2);
     LossySerializer.loseAgain(JobProtocol.Ready.class, JobProtocol.RunTask.class, JobProtocol.TaskEnded.class, JobProtocol.Done.class);
     System.setProperty(SupervisorClient.SHARDED_TRIALS, "true");
     assertThat(complete("net", submitted)).as("divided by neurons").isEqualTo(JobResult.Tested.of(test));
-    complete("net", new Job.Perturb(Map.of(), "net/changes.csv", null, null, 3, 0, null, null, true, null, null));
+    complete("net", Job.of(populateCommand(new PerturbRequest(), "net", "--perturbations=net/changes.csv", "-n=3", "--no-plot")));
     System.clearProperty(SupervisorClient.SHARDED_TRIALS);
     // A process of an earlier attempt that hangs would hold this lock.
     try (RunLock _ = RunLock.shared(Files.createDirectory(remote.resolve("sweep")), _ -> {})) {
-      assertThat(complete("net", new Job.Sweep(List.of(), 3, 2, 2, null)))
+      assertThat(complete("net", Job.of(populateCommand(new SweepRequest(), "net", "--seeds=3", "-n=2", "--ntrials=2"))))
           .isInstanceOfSatisfying(JobResult.Swept.class, swept -> assertThat(swept.networks()).hasSize(3));
     }
     assertThat(remote.resolve("events.jsonl")).content().containsPattern("trial \\d+ is repeated");
@@ -214,18 +216,21 @@ class LostMessagesIT {
     Path recording = Entrain.convert(
         Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve("root/step.h5"),
         ConvertOptions.defaults().trials(Files.writeString(folder.resolve("trials.csv"), trials)).window(0, 0.16).folds(2)).file();
-    FitSpec spec = new FitSpec(1, Inputs.NONE, List.of(), List.of(), null, true, 200, 1L, List.of("dt = 1 ms", "penlambda = 1000"));
-    FitJob.run(new FitJob.Request(folder.resolve("fit"), recording, spec), ALONE);
+    FitSpec spec = populateCommand(new FitSpec(), "--no-couplings").withFold(1).withInputs(Inputs.NONE).withLoops(200).withSeed(1L)
+        .withSettings(List.of("dt = 1 ms", "penlambda = 1000"));
+    FitJob.run(FitRequest.of(folder.resolve("fit"), recording, spec), ALONE);
     // The fit must get node a, so that its reports cross the network. The run before it frees its nodes only after its end.
     Awaitility.await().atMost(TIMEOUT).until(
         () -> ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new).nodes().stream().allMatch(each -> each.run().isEmpty()));
-    RunView ended = awaitEnd(submit("fit", RunOptions.of(new Job.Fit("step.h5", spec, null)), 1), RunState.FAILED);
+    RunView ended =
+        awaitEnd(submit("fit", RunOptions.of(Job.of(FitRequest.of(Path.of("net"), Path.of("step.h5"), spec))), 1), RunState.FAILED);
     assertThat(ended.progress().reason()).contains("This fit has failed");
     assertSameFiles(folder.resolve("root/fit"), folder.resolve("fit"), "test\\.h5", 1);
   }
 
   private void stopASweepAndControlTheCluster() throws Exception {
-    String run = submit("trained", RunOptions.of(new Job.Sweep(List.of(), 1, 1_000_000, 2, null)), 1);
+    String run =
+        submit("trained", RunOptions.of(Job.of(populateCommand(new SweepRequest(), "net", "--seeds=1", "-n=1000000", "--ntrials=2"))), 1);
     Awaitility.await().atMost(TIMEOUT).until(() -> TestCluster.run(node, run).jobProgress().tasks() > 0);
     ask(ControlProtocol.Refused.class, to -> new ControlProtocol.Prioritise(run, 1, to));
     String stop = ask(ControlProtocol.OperationIs.class, to -> new ControlProtocol.Operate(run, OperationKind.STOP, null, to))

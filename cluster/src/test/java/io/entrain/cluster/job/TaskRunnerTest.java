@@ -1,6 +1,7 @@
 package io.entrain.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.cluster.memory.HeapBudget;
 import io.entrain.cluster.protocol.Failure;
@@ -9,6 +10,7 @@ import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
 import io.entrain.files.RunLock;
 import io.entrain.job.JobTasks;
+import io.entrain.request.SweepRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ class TaskRunnerTest {
 
   /** Runs a task, and returns the failure that is reported. The process must go on. */
   private Failure failure(long estimatedBytes, Runnable work) {
-    Job job = new Job.Sweep(List.of(), 1, 1, 2, null);
+    Job job = Job.of(populateCommand(new SweepRequest(), "net", "--seeds=1", "-n=1", "--ntrials=2"));
     JobOrder order =
         new JobOrder(1, "run", directory, job, 0, true, "a", new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
     SupervisorClient supervisor = new SupervisorClient(order, reports::add);

@@ -1,16 +1,22 @@
 package io.entrain.cluster.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunTimes;
-import io.entrain.fit.FitSpec;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.request.PerturbRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +28,19 @@ class ControlProtocolTest {
   void shouldCarryTheJobOfARun() {
     Instant noon = Instant.parse("2026-11-24T12:00:00Z");
     List<RunView> runs = Stream.of(
-        new Job.CrossValidate("s.h5", FitSpec.DEFAULT.withSeed(3L), 2),
-        new Job.Fit("s.h5", new FitSpec(2, Inputs.CUES, List.of("go"), List.of(), null, true, 9, Long.MAX_VALUE, List.of("K = 9")), "png"),
-        new Job.Test(3, "1:4", "best", "all", "npz", true, null),
-        new Job.Perturb(Map.of("silence", "10%"), null, "0s", "1s", 5, 2, null, "s.h5", false, "svg", "all"))
+        Job.of(CrossValidateRequest.of(Path.of("net"), Path.of("s.h5"), new FitSpec().withSeed(3L), 2)),
+        Job.of(
+            FitRequest.of(
+                Path.of("net"), Path.of("s.h5"),
+                populateCommand(new FitSpec(), "--events=go", "--no-couplings").withFold(2).withInputs(Inputs.CUES).withLoops(9)
+                    .withSeed(Long.MAX_VALUE).withSettings(List.of("K = 9")))),
+        Job.of(
+            populateCommand(
+                new TestRequest(), "net", "-n=3", "--neurons=1:4", "--restore=best", "--spikes=all", "--spikes-format=npz", "--no-plot")),
+        Job.of(
+            populateCommand(
+                new PerturbRequest(), "net", "--silence=10%", "--from=0s", "--to=1s", "-n=5", "--controls=2", "--recording=s.h5",
+                "--format=svg", "--spikes=all")))
         .map(
             job -> new RunView(
                 "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),

@@ -2,6 +2,7 @@ package io.entrain.cluster.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static picocli.CommandLine.populateCommand;
 
 import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.protocol.ControlProtocol;
@@ -17,6 +18,7 @@ import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.training.SubmittedRun;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
+import io.entrain.request.TestRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +142,9 @@ class RunQueueTest {
   void shouldNotLetAJobOvertakeAnEarlierRunOfItsDirectory() {
     RunEntry first = QueuedRuns.submit(root, "1");
     RunQueue queue = QueuedRuns.queue(root);
-    queue.submit(new ControlProtocol.Submit("urgent", "1", RunOptions.of(new Job.Test(2, null, null, null, null, true, null)), 9, null));
+    queue.submit(
+        new ControlProtocol.Submit(
+            "urgent", "1", RunOptions.of(Job.of(populateCommand(new TestRequest(), "net", "-n=2", "--no-plot"))), 9, null));
     assertThat(queue.candidates(List.of()).wanting()).containsExactly(first);
     queue.postpone(first);
     assertThat(queue.candidates(List.of()).wanting()).isEmpty();

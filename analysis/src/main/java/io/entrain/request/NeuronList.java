@@ -1,8 +1,9 @@
-package io.entrain.job;
+package io.entrain.request;
 
 import io.entrain.config.ConfigException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,5 +34,10 @@ public final class NeuronList {
       }
     }
     return indices.stream().mapToInt(Integer::intValue).toArray();
+  }
+
+  /** Inverse of {@link #parse}. */
+  public static String text(int... indices) {
+    return IntStream.of(indices).mapToObj(index -> String.valueOf(index + 1)).collect(Collectors.joining(","));
   }
 }

@@ -1,4 +1,4 @@
-package io.entrain.provenance;
+package io.entrain.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,12 +37,20 @@ class InitSourcesTest {
   void shouldReadTheLinesThatItWrites() {
     SplittableRandom random = new SplittableRandom(1);
     for (int attempt = 0; attempt < 300; attempt++) {
-      InitSources sources = new InitSources(
-          texts(random), texts(random), texts(random), text(random), text(random), text(random), text(random), number(random), text(random),
-          text(random), text(random), random.nextBoolean(), number(random), number(random),
-          random.nextBoolean() ? null : Path.of("a b/c.csv"),
-          null, text(random), text(random), text(random), random.nextBoolean());
-      assertThat(InitSources.ofLines(sources.toLines())).isEqualTo(sources);
+      InitSources sources = new InitSources();
+      for (RequestOption option : RequestOption.of(InitSources.class)) {
+        Object value = switch (option.field().getType().getSimpleName()) {
+          case "List" -> texts(random);
+          case "Integer" -> number(random);
+          case "boolean" -> random.nextBoolean();
+          case "Path" -> random.nextBoolean() ? null : Path.of("a b/c.csv");
+          default -> text(random);
+        };
+        if (value != null) {
+          RequestOption.set(option.field(), sources, value);
+        }
+      }
+      assertThat(InitSources.ofLines(sources.flags())).isEqualTo(sources);
     }
   }
 
@@ -56,7 +64,7 @@ class InitSourcesTest {
   void shouldChangeOnlyFiles() {
     InitSources sources = InitSources
         .ofLines(List.of("--rates=a.h5,b.h5", "--feedforward-rates=c.h5:/left/rates", "--sigma=0.3", "--dataset=x", "--wiring=w.csv"));
-    assertThat(sources.withFiles(Path.of(""), file -> Path.of("new-" + file)).toLines()).containsExactly(
+    assertThat(sources.withFiles(Path.of(""), file -> Path.of("new-" + file)).flags()).containsExactly(
         "--rates=new-a.h5", "--rates=new-b.h5", "--feedforward-rates=new-c.h5:/left/rates", "--dataset=x", "--sigma=0.3",
         "--wiring=new-w.csv");
   }

@@ -1,88 +1,78 @@
-package io.entrain.cli.option;
+package io.entrain.request;
 
-import io.entrain.job.convert.ReadingHints;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options for what the files of a recording do not say. */
-public final class ReadingArguments {
+/** What the files of a recording do not say. What is not given is found in the files. Times are in seconds. */
+public final class ReadingArguments extends OptionGroup {
+  @Section("How to read the files")
   @Option(names = "--time-unit", paramLabel = "U", description = "Unit of the times of spikes and trials: s, ms or us (default: s).")
-  @Nullable
-  String timeUnit;
+  public @Nullable String timeUnit;
 
   @Option(
       names = "--event-time-unit",
       paramLabel = "U",
       description = "Unit of the times of trials, if it is another one: s, ms, or the rate of samples, such as 30000Hz.")
-  @Nullable
-  String eventTimeUnit;
+  public @Nullable String eventTimeUnit;
 
   @Option(
       names = "--clock-offset",
       paramLabel = "T",
       converter = OptionConverters.Seconds.class,
       description = "Time that is added to spike times to put them on the clock of the trials, such as -1.5s.")
-  @Nullable
-  Double clockOffset;
+  public @Nullable Double clockOffset;
 
   @Option(names = "--keep-silence", description = "All silence is real, even if it looks like a gap in the recording.")
-  boolean keepSilence;
+  public boolean keepSilence;
 
   @Option(names = "--drop-silence", description = "Long silences count as gaps even if they recur or go with a condition.")
-  boolean dropSilence;
+  public boolean dropSilence;
 
   @Option(names = "--drop-gaps", description = "Long silences count as gaps unless they recur or go with a condition.")
-  boolean dropGaps;
+  public boolean dropGaps;
 
   @Option(
       names = "--sampling-rate", paramLabel = "HZ",
       description = "Spike times are numbers of samples at this rate. For calcium imaging: the frame rate.")
-  @Nullable
-  Double samplingRate;
+  public @Nullable Double samplingRate;
 
   @Option(
       names = "--source-bin",
       paramLabel = "T",
       converter = OptionConverters.Seconds.class,
       description = "Length of the bins of activity that is already binned.")
-  @Nullable
-  Double bin;
+  public @Nullable Double sourceBin;
 
   @Option(
       names = "--values", paramLabel = "V",
       description = "What the bins contain: counts, rates (in Hz) or deconvolved (traces computed from calcium imaging).")
-  @Nullable
-  String values;
+  public @Nullable String values;
 
   @Option(
       names = "--mean-rate",
       paramLabel = "HZ",
       description = "Mean firing rate of a cell, to which each deconvolved trace is scaled, because these traces have no unit.")
-  @Nullable
-  Double meanRate;
+  public @Nullable Double meanRate;
 
   @Option(
       names = "--dataset", paramLabel = "NAME",
       description = "Array with the activity, group with one of several recordings, or table of units in an NWB file. Of a table: its "
           + "sheet, or the columns with the activity, such as count or Neuron* (default: found by name).")
-  @Nullable
-  String dataset;
+  public @Nullable String dataset;
 
   @Option(
       names = "--axes",
       paramLabel = "A",
       description = "Axes of an array in order, such as trial,time,unit or unit,time; trial,time for one unit. Of a cell array of spike "
           + "times: unit,trial, trial,unit, or unit,unit for channels and their units.")
-  @Nullable
-  String axes;
+  public @Nullable String axes;
 
   @Option(
       names = "--first-number",
       paramLabel = "0|1",
       description = "Whether the numbers of units and trials count from 0 or from 1 (default: found by their values).")
-  @Nullable
-  Integer firstNumber;
+  public @Nullable Integer firstNumber;
 
   @Option(
       names = "--unit-id",
@@ -91,7 +81,7 @@ public final class ReadingArguments {
       split = ",",
       description = "Columns or arrays that together name the unit of a spike or bin, such as tetrode,cluster, or none for a "
           + "single neuron (default: found in the file).")
-  List<String> unitId = List.of();
+  public List<String> unitId = List.of();
 
   @Option(
       names = "--trial-id",
@@ -99,7 +89,7 @@ public final class ReadingArguments {
       hideParamSyntax = true,
       split = ",",
       description = "Columns or arrays that together name the trial of a spike or bin, such as block,trial (default: found in the file).")
-  List<String> trialId = List.of();
+  public List<String> trialId = List.of();
 
   @Option(
       names = "--session-id",
@@ -107,17 +97,5 @@ public final class ReadingArguments {
       hideParamSyntax = true,
       split = ",",
       description = "Columns that together name a session, such as animal,day; or none (default: session, or found in the data).")
-  List<String> sessionId = List.of();
-
-  /** This is a nested class because picocli loads the return types of all methods, and printing the help must not load the jobs. */
-  public static final class Hints {
-    private Hints() {}
-
-    public static ReadingHints of(ReadingArguments given) {
-      return new ReadingHints(
-          given.timeUnit, given.samplingRate, given.bin, given.values, given.meanRate, given.dataset, given.axes, given.firstNumber,
-          given.eventTimeUnit, given.clockOffset, given.keepSilence, given.dropSilence, given.dropGaps, given.unitId, given.trialId,
-          given.sessionId);
-    }
-  }
+  public List<String> sessionId = List.of();
 }

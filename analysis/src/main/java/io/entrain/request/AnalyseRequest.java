@@ -1,21 +1,14 @@
-package io.entrain.cli.command;
+package io.entrain.request;
 
-import io.entrain.cli.option.BaseCommand;
-import io.entrain.cli.option.OptionConverters;
-import io.entrain.cli.option.SharedOptions;
-import io.entrain.cli.output.AnalyseOutput;
-import io.entrain.cli.output.ExitCode;
-import io.entrain.job.AnalyseJob;
-import io.entrain.plot.Format;
+import io.entrain.config.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Analyses trained networks. */
+/** Measures what trained networks have learned and how they work, and how far they agree. */
 @Command(
     name = "analyse",
     aliases = "analyze",
@@ -26,45 +19,44 @@ import picocli.CommandLine.Parameters;
     },
     footerHeading = "%nExamples:%n",
     footer = {"  entrain analyse my-data", "  entrain analyse seed1 seed2 seed3 --groups layer"})
-public final class AnalyseCommand extends BaseCommand {
-  @Mixin
-  private SharedOptions.Threads threads;
-  @Mixin
-  private SharedOptions.Figures figures;
-  @Mixin
-  private SharedOptions.Output outputFormat;
+public final class AnalyseRequest extends Request {
+  public static final int DEFAULT_TRIALS = 20;
 
   @Parameters(paramLabel = "DIR", arity = "1..*", description = "Data directories.")
-  private List<Path> directories;
+  public List<Path> directories = List.of();
 
   @Option(
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      defaultValue = "" + AnalyseJob.DEFAULT_TRIALS,
       description = "Number of trials of each condition in which activity is measured; an even number (default: ${DEFAULT-VALUE}).")
-  private int trials;
+  public int trials = DEFAULT_TRIALS;
 
   @Option(
       names = {"-r", "--restore"},
       paramLabel = "R",
       converter = OptionConverters.Checkpoint.class,
-      description = "Checkpoint to analyse: loop R, 'best' or 'latest' (default: " + SharedOptions.DEFAULT_CHECKPOINT + ").")
-  private @Nullable String restore;
+      description = "Checkpoint to analyse: loop R, 'best' or 'latest' (default: " + DEFAULT_CHECKPOINT + ").")
+  public @Nullable String restore;
 
   @Option(
       names = "--groups",
       paramLabel = "COLUMN",
-      defaultValue = AnalyseJob.DEFAULT_GROUPS,
       description = "Column of neurons.csv that names the groups between which currents flow (default: area, or the two populations).")
-  private String groups;
+  public String groups = "area";
+
+  @Option(names = "--format", paramLabel = "F", description = FORMAT_HELP)
+  public String format = DEFAULT_FORMAT;
 
   @Override
-  public Integer call() {
-    AnalyseJob.Request request = new AnalyseJob.Request(directories, trials, groups, OptionConverters.Checkpoint.point(restore));
-    try (AnalyseOutput console = new AnalyseOutput(screen(outputFormat.json()), Format.parse(figures.name()))) {
-      console.print(AnalyseJob.run(request, console.context(threads.given())));
+  public String figureFormat() {
+    return format;
+  }
+
+  @Override
+  void checkTogether() {
+    if (trials % 2 != 0) {
+      throw new ConfigException("trials = " + trials + ": must be an even number, at least 2, because halves of the trials are compared");
     }
-    return ExitCode.OK;
   }
 }

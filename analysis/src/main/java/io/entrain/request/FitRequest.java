@@ -1,0 +1,53 @@
+package io.entrain.request;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Trains a network on a recording, and scores it in held-out trials. */
+@Command(
+    name = "fit",
+    description = {
+      "Train a network on a recording, and score it on held-out trials.",
+      "DIR is created, or has your own parameter file entrain.conf. It records the options: those that you leave out later keep their "
+          + "values, -n until the fit is complete. Once the network is trained, other values are refused.",
+      "If it is interrupted, run the command again to continue."
+    },
+    exitCodeList = {Request.INTERRUPTED_HELP, Request.ENDED_EARLY_HELP},
+    footer = {
+      "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side",
+      "  entrain fit my-data session.h5",
+      "  entrain fit generated session.h5 --inputs pulses"
+    })
+public final class FitRequest extends Submittable {
+  @Parameters(index = "1", paramLabel = "RECORDING", description = "Recorded activity, in a file that 'entrain convert' wrote.")
+  public Path recording;
+
+  @Mixin
+  @JsonUnwrapped
+  public FitSpec spec = new FitSpec();
+
+  @Option(names = "--format", paramLabel = "F", description = FORMAT_HELP)
+  public String format = DEFAULT_FORMAT;
+
+  public static FitRequest of(Path directory, Path recording, FitSpec spec) {
+    FitRequest request = new FitRequest();
+    request.directory = directory;
+    request.recording = recording;
+    request.spec = spec;
+    return request;
+  }
+
+  @Override
+  public String figureFormat() {
+    return format;
+  }
+
+  @Override
+  void checkTogether() {
+    spec.checkTogether();
+  }
+}
