@@ -27,8 +27,8 @@ docs:
 
 # The generated pages of the manual: parameters, Python and commands.
 reference:
+	mvn -q test -pl cli -am -Dtest=CommandReferenceTest,GeneratedInterfacesTest -Ddocs.renew
 	python3 docs/site/reference.py
-	mvn -q test -pl cli -am -Dtest=CommandReferenceTest -Ddocs.renew
 
 # Lay out all sources.
 format:

@@ -28,11 +28,12 @@ PYTHON = """# Python reference
 {}
 
 These are the functions and classes of `entrain_client`. [Entrain in Python](../../python/README.md) introduces them, and \
-[Conventions](conventions.md) explains times and indices. `**options` takes the other options of the [command](commands.md), with `_` in \
-place of `-`.
+[Conventions](conventions.md) explains times and indices. Arguments that are not described are options of the [command](commands.md), with \
+`_` in place of `-`.
 
 A `Time` is a number of seconds, or a text with a unit such as `"20ms"`. A `Checkpoint` is a loop, `"latest"` or `"best"`. `Neurons` are a \
-filter expression, rows of a table with ids, indices from 0, or a Boolean mask. `inspect` says what a `Session` can be."""
+filter expression, rows of a table with ids, indices from 0, or a Boolean mask. `Texts` are one text or a list. `inspect` says what \
+a `Session` can be."""
 
 
 def sentence(text: str) -> str:
@@ -89,6 +90,19 @@ def spelled(annotation: ast.expr) -> str:
     return {"Optional": f"{inner} | None", "os.PathLike": "Path"}.get(outer, f"{outer}[{inner}]")
 
 
+def with_options(function: ast.FunctionDef) -> ast.FunctionDef:
+    """The function with the keys of the TypedDict of its ``**options`` as keyword arguments."""
+    given = function.args
+    unpacked = given.kwarg and given.kwarg.annotation and re.fullmatch(r"Unpack\[(\w+)]", spelled(given.kwarg.annotation))
+    for options in ast.parse((PACKAGE / "options.py").read_text(encoding="utf-8")).body:
+        if unpacked and isinstance(options, ast.ClassDef) and options.name == unpacked[1]:
+            keys = [ast.arg(ast.unparse(key.target), key.annotation) for key in options.body if isinstance(key, ast.AnnAssign)]
+            given.kwonlyargs += keys
+            given.kw_defaults += [ast.Constant(None)] * len(keys)
+            given.kwarg = None
+    return function
+
+
 def argument_types(function: ast.FunctionDef) -> dict[str, str]:
     given = function.args
     every = [*given.args, *given.kwonlyargs, *filter(None, [given.kwarg])]
@@ -142,7 +156,7 @@ def signature(function: ast.FunctionDef, name: str) -> str:
 def definition(node: Union[ast.ClassDef, ast.FunctionDef], owner: str = "") -> Iterator[str]:
     yield f"{'###' if owner else '##'} {owner}{node.name}"
     if isinstance(node, ast.FunctionDef):
-        yield f"```python\n{signature(node, node.name)}\n```"
+        yield f"```python\n{signature(with_options(node), node.name)}\n```"
     yield from documentation(node)
     if isinstance(node, ast.ClassDef):
         for member in node.body:

@@ -56,14 +56,10 @@ def perturbation(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
     }  # fmt: skip
 
 
-def couplings(no_couplings: Optional[bool]) -> Dict[str, bool]:
-    """The option for a fit with or without couplings. None leaves the choice to the directory."""
-    return {} if no_couplings is None else {"no_couplings" if no_couplings else "couplings": True}
-
-
-def variability(wanted: Optional[bool]) -> Dict[str, bool]:
-    """The option for a fit with or without trial currents. None leaves the choice to the directory."""
-    return {} if wanted is None else {"variability" if wanted else "no_variability": True}
+def fit(given: Mapping[str, object]) -> Dict[str, object]:
+    """The options of a fit. ``no_couplings=False`` asks for couplings, whatever the directory has recorded."""
+    refused = given.get("no_couplings")
+    return dict(given) if refused is None else {**given, "no_couplings": None, "no_couplings" if refused else "couplings": True}
 
 
 def time(given: object) -> object:

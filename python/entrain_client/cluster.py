@@ -9,15 +9,19 @@ import time
 import urllib.parse
 import uuid
 from pathlib import Path
-from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
-from . import arguments, command, http_download, http_upload, scan_request, transfer
+from . import arguments, command, http_download, http_upload, jobs, scan_request, transfer
+from .arguments import Time
 from .command import EntrainError
 from .http_connection import Connection, NoNodeAnswersError
+from .options import CrossValidateOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
+from .signatures import Unpack, takes
 from .token_file import read_token
+from .units import Neurons
 
 _ENDED = ("completed", "stopped", "cancelled", "failed", "lost")
 _WAIT_S = 15
@@ -112,8 +116,8 @@ class Cluster:
     ) -> "Run":
         """Only a submission that may have something to send uses the ``entrain`` command, if there is one."""
         job = settings.get("job", {})
-        paths = [str(directory), job.get("recording"), job.get("perturbations")]
-        if send_as is not None or any(path and os.path.exists(path) for path in paths):
+        paths = [str(directory), *(job[field] for field in jobs.file_fields(job))]
+        if send_as is not None or any(os.path.exists(path) for path in paths):
             if transfer.has_engine():
                 given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
                 return Run(self, self._transfer("submit", directory, *command.options(given, joined=True))["id"])
@@ -125,26 +129,17 @@ class Cluster:
         connection = self._connection
         return transfer.run(transfer.Access(connection.addresses, connection.token, self._ca, connection.insecure), *words)
 
+    @takes(FitOptions)
     def submit_fit(
         self,
         directory: Union[str, Path],
         recording: Union[str, "os.PathLike[str]"],
         *,
-        fold: Optional[int] = None,
-        nloops: Optional[int] = None,
-        seed: Optional[int] = None,
-        excitatory: Optional[str] = None,
-        inputs: Optional[str] = None,
-        events: Union[str, Sequence[str], None] = None,
-        predict: Union[str, Sequence[str], None] = None,
-        no_couplings: Optional[bool] = None,
-        variability: Optional[bool] = None,
-        set: Union[str, Sequence[str], None] = None,  # noqa: A002
-        hidden: Optional[int] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
+        **options: "Unpack[FitOptions]",
     ) -> "Run":
         """Lets the cluster do what :func:`fit` does, and returns the run. The recording is sent if only this machine has it.
 
@@ -154,98 +149,94 @@ class Cluster:
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
-        options = _fit_options(nloops, seed, excitatory, inputs, events, predict, no_couplings, variability, set, hidden)
-        job = {"kind": "fit", "recording": os.fspath(recording), "fold": fold, **options}
+        job = jobs.of("fit", {"recording": recording, **arguments.fit(options)})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
+    @takes(CrossValidateOptions)
     def submit_cross_validation(
         self,
         directory: Union[str, Path],
         recording: Union[str, "os.PathLike[str]"],
         *,
-        seeds: Optional[int] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
-        **options: Any,
+        **options: "Unpack[CrossValidateOptions]",
     ) -> "Run":
         """Lets the cluster do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
-        job = {"kind": "cross-validate", "recording": os.fspath(recording), "seeds": seeds, **_fit_options(**options)}
+        job = jobs.of("cross-validate", {"recording": recording, **arguments.fit(options)})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
+    @takes(SweepOptions)
     def submit_sweep(
         self,
         directory: Union[str, Path],
         values: Optional[Mapping[str, Sequence[object]]] = None,
         *,
-        seeds: Optional[int] = None,
-        nloops: Optional[int] = None,
         trials: Optional[int] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
+        **options: "Unpack[SweepOptions]",
     ) -> "Run":
         """Lets the nodes share the networks of a sweep, and returns the run.
 
         ``values``: for each parameter, its values, written as in entrain.conf. The other arguments are those of ``entrain sweep``.
         """
         lines = [f"{name} = {', '.join(map(str, each))}" for name, each in (values or {}).items()]
-        job = {"kind": "sweep", "set": lines, "seeds": seeds, "loops": nloops, "trials": trials}
+        job = jobs.of("sweep", {**options, "set": lines + command.texts(options.get("set") or ()), "ntrials": trials})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
+    @takes(TestOptions)
     def submit_test(
         self,
         directory: Union[str, Path],
         trials: Optional[int] = None,
         *,
-        restore: Union[int, str, None] = None,
-        spikes: Optional[str] = None,
+        neurons: Neurons = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
+        **options: "Unpack[TestOptions]",
     ) -> "Run":
         """Lets the cluster simulate trials with frozen weights, and returns the run. After a fetch, ``Experiment.results`` has the results.
 
-        ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. The other arguments are those of :meth:`submit`.
+        ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. Other options are those of ``entrain test`` and :meth:`submit`.
         """
-        job = {"kind": "test", "trials": trials, "restore": _text(restore), "spikes": spikes, "no_plot": True}
+        given = {"ntrials": trials, "neurons": arguments.neurons("neurons", neurons, Path(directory)), "no_plot": True}
+        job = jobs.of("test", {**given, **options})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
+    @takes(PerturbOptions)
     def submit_perturb(
         self,
         directory: Union[str, Path],
         trials: Optional[int] = None,
         *,
-        silence: Optional[str] = None,
-        drive: Optional[Tuple[str, float]] = None,
+        silence: Neurons = None,
+        drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        perturbations: Union[str, Path, None] = None,
-        during_s: Optional[Tuple[float, float]] = None,
-        controls: int = 0,
-        restore: Union[int, str, None] = None,
-        recording: Union[str, "os.PathLike[str]", None] = None,
-        spikes: Optional[str] = None,
+        during_s: Optional[Tuple[Time, Time]] = None,
+        shift: Union[str, Tuple[str, float], None] = None,
+        strength: Union[str, Tuple[str, float], None] = None,
+        mix: Union[str, Mapping[str, float], None] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
         key: Optional[str] = None,
+        **options: "Unpack[PerturbOptions]",
     ) -> "Run":
         """Lets the cluster do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
 
-        The perturbation is given as for :meth:`Experiment.perturb`, with filter expressions for neurons, or as a CSV file of
-        ``perturbations``. ``recording``: the converted recording, if it has moved since the fit. ``spikes="all"`` keeps the spikes.
+        The arguments are those of :meth:`Experiment.perturb`. Neurons must be filter expressions unless this machine has the directory.
+        ``perturbations``: a CSV file with several. ``recording``: the converted recording, if it has moved since the fit.
         """
-        changes = {"silence": silence, "drive": None if drive is None else f"{drive[0]}: {drive[1]}", "cut": cut}
-        begin, end = (None, None) if during_s is None else during_s
-        job: "dict[str, object]" = {
-            "kind": "perturb", "change": {kind: value for kind, value in changes.items() if value is not None}, "trials": trials,
-            "from": arguments.time(begin), "to": arguments.time(end), "controls": controls, "restore": _text(restore), "spikes": spikes,
-        }  # fmt: skip
-        for field, file in (("perturbations", perturbations), ("recording", recording)):
-            job[field] = None if file is None else os.fspath(file)
+        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        network = scan_request.networks(Path(directory))[0][1]
+        job = jobs.of("perturb", arguments.perturbation({"ntrials": trials, **change, **options}, network))
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     def submit_scan(self, directory: Union[str, Path], trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> "Run":
@@ -298,33 +289,6 @@ class Cluster:
 
     def _get_part(self, path: str) -> bytes:
         return self._connection.send("GET", path, {}, None, _checked)
-
-
-def _fit_options(
-    nloops: Optional[int] = None,
-    seed: Optional[int] = None,
-    excitatory: Optional[str] = None,
-    inputs: Optional[str] = None,
-    events: Union[str, Sequence[str], None] = None,
-    predict: Union[str, Sequence[str], None] = None,
-    no_couplings: Optional[bool] = None,
-    variability: Optional[bool] = None,
-    set: Union[str, Sequence[str], None] = None,  # noqa: A002
-    hidden: Optional[int] = None,
-) -> Dict[str, Any]:
-    return {
-        "loops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": _names(events), "predict": _names(predict),
-        **arguments.couplings(no_couplings), "set": [set] if isinstance(set, str) else list(set or ()),
-        **({} if variability is None else {"variability": bool(variability)}), **({} if hidden is None else {"hidden": hidden}),
-    }  # fmt: skip
-
-
-def _names(given: Union[str, Sequence[str], None]) -> List[str]:
-    return given.split(",") if isinstance(given, str) else list(given or ())
-
-
-def _text(given: object) -> Optional[str]:
-    return None if given is None else str(given)
 
 
 def _number(value: object) -> object:

@@ -15,6 +15,7 @@ from typing import Callable, Generator, List, Mapping, Sequence, Set
 
 from .caveats import Caveats
 from .messages import for_python
+from .options import NEGATABLE
 from .process import started
 from .progress import Progress
 from .record import Record
@@ -77,6 +78,14 @@ def ready() -> str:
     return command
 
 
+def texts(value: object) -> List[str]:
+    """A text for each element of a list, for each parameter of a mapping, or for a single value."""
+    if isinstance(value, Mapping):
+        return [f"{key} = {json.dumps(each, ensure_ascii=False, default=lambda array: array.tolist())}" for key, each in value.items()]
+    values = value if isinstance(value, (list, tuple)) else [value]
+    return [os.fspath(each) if isinstance(each, os.PathLike) else str(each) for each in values]
+
+
 def options(given: Mapping[str, object], joined: bool = False) -> List[str]:
     """Command-line options from keyword arguments: ``save_best=True`` is ``--save-best``; lists and mappings repeat an option.
 
@@ -85,13 +94,12 @@ def options(given: Mapping[str, object], joined: bool = False) -> List[str]:
     words: List[str] = []
     for name, value in given.items():
         option = "--" + name.replace("_", "-")
-        if isinstance(value, Mapping):
-            value = [f"{key} = {json.dumps(each, ensure_ascii=False, default=lambda array: array.tolist())}" for key, each in value.items()]
-        if value is True:
+        if value is False and name in NEGATABLE:
+            words.append("--no-" + option[2:])
+        elif value is True:
             words.append(option)
         elif value is not None and value is not False:
-            for each in value if isinstance(value, (list, tuple)) else [value]:
-                text = os.fspath(each) if isinstance(each, os.PathLike) else str(each)
+            for text in texts(value):
                 words += [f"{option}={text}"] if joined else [option, text]
     return words
 
@@ -139,15 +147,6 @@ def follow(*words: object) -> List[Record]:
             else:
                 results.append(record)
     return results
-
-
-def show(*words: object) -> List[str]:
-    """Runs a command that prints text, and returns its notes. Deprecated: the results of ``run`` have the warnings as values."""
-    with started(ready(), list(map(str, words)), subprocess.DEVNULL, subprocess.PIPE, subprocess.PIPE) as engine:
-        output, messages = engine.process.communicate()
-    if engine.process.returncode != 0:
-        raise _error(words, engine.process.returncode, _WARNING.sub("", messages).strip())
-    return re.findall("(?m)^note: (.*)", output)
 
 
 def _error(words: Sequence[object], code: int, messages: str) -> EntrainError:

@@ -8,10 +8,13 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 import numpy as np
 
 from . import alignment, arguments, command, display, scan_request, stored
+from .arguments import Time
 from .command import EntrainError
+from .options import CrossValidateOptions, PerturbOptions
 from .record import Record, Records
 from .recordings import FittedNetwork
 from .scan import Scan, run_scan
+from .signatures import Unpack, takes
 from .tables import Tables
 from .units import Neurons
 from .verdicts import percent, recovery_notes, span
@@ -147,13 +150,19 @@ class CrossValidation:
         """The fitted networks, in the order of ``scores``."""
         return [FittedNetwork.open(Path(directory)) for directory in self.scores.directory]
 
+    @takes(PerturbOptions)
     def perturb(
         self,
         trials: Optional[int] = None,
         silence: Neurons = None,
         drive: Optional[Tuple[Neurons, float]] = None,
         cut: Optional[str] = None,
-        **options: Any,
+        *,
+        during_s: Optional[Tuple[Time, Time]] = None,
+        shift: Union[str, Tuple[str, float], None] = None,
+        strength: Union[str, Tuple[str, float], None] = None,
+        mix: Union[str, Mapping[str, float], None] = None,
+        **options: "Unpack[PerturbOptions]",
     ) -> FoldEffects:
         """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`.
 
@@ -162,7 +171,8 @@ class CrossValidation:
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
         first = Path(self.scores.directory[0])
-        given = arguments.perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, first)
+        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
+        given = arguments.perturbation({"ntrials": trials, **change, **options}, first)
         (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         named = alignment.of(first).with_ids
         folds = [
@@ -189,23 +199,9 @@ class CrossValidation:
         return run_scan(self.directory, trials, name, *scan_request.split(options))
 
 
+@takes(CrossValidateOptions)
 def cross_validate(
-    directory: Union[str, "os.PathLike[str]"],
-    recording: Union[str, "os.PathLike[str]"],
-    *,
-    seeds: Optional[int] = None,
-    seed: Optional[int] = None,
-    nloops: Optional[int] = None,
-    excitatory: Optional[str] = None,
-    inputs: Optional[str] = None,
-    hidden: Optional[int] = None,
-    events: Union[str, Sequence[str], None] = None,
-    predict: Union[str, Sequence[str], None] = None,
-    no_couplings: Optional[bool] = None,
-    variability: Optional[bool] = None,
-    set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
-    threads: Optional[int] = None,
-    **options: object,
+    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[CrossValidateOptions]"
 ) -> CrossValidation:
     """Fits a network for each fold of a recording from :func:`convert`, and scores each in its held-out fold.
 
@@ -215,12 +211,7 @@ def cross_validate(
     >>> study = entrain.cross_validate("study", "two-areas.h5")
     >>> study.scores.to_pandas()
     """
-    given: Dict[str, object] = {
-        "seeds": seeds, "seed": seed, "nloops": nloops, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), **arguments.variability(variability), "hidden": hidden, "set": set, "threads": threads,
-        **options,
-    }  # fmt: skip
-    words = command.options(given, joined=True)
+    words = command.options(arguments.fit(options), joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
     return CrossValidation(directory, result)
 

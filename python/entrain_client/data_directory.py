@@ -9,7 +9,7 @@ import tempfile
 import weakref
 from collections import defaultdict
 from pathlib import Path
-from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -19,9 +19,11 @@ from .arguments import Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
 from .given_tables import given_table
+from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
+from .signatures import Unpack, takes
 from .spikes import Spikes
 from .synapses import Synapses
 from .tables import Tables, read_table
@@ -78,8 +80,14 @@ class Experiment:
         (shown,) = command.run("param", self.directory)
         return Record((name, parameter["value"]) for name, parameter in shown.items())
 
+    @takes(InitOptions)
     def init(
-        self, rates: Activity = None, targets: Activity = None, *, bin: Optional[Time] = None, **options: object  # noqa: A002
+        self,
+        rates: Activity = None,
+        targets: Activity = None,
+        *,
+        bin: Optional[Time] = None,  # noqa: A002
+        **options: "Unpack[InitOptions]",
     ) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
@@ -89,16 +97,16 @@ class Experiment:
 
         An array is saved in the data directory, so that :meth:`sweep` can use it.
         """
-        options["bin"] = arguments.time(bin)
+        passed: Dict[str, object] = {**options, "bin": arguments.time(bin)}
         with tempfile.TemporaryDirectory() as temporary, contextlib.ExitStack() as saved:
             # A directory without parameter file must be empty.
             folder = self.directory if (self.directory / PARAMETERS).exists() else Path(temporary)
             for name, given in (("rates", rates), ("targets", targets)):
                 if isinstance(given, np.ndarray):
-                    options["time_axis"] = "first"
+                    passed["time_axis"] = "first"
                     given = saved.enter_context(given_table(folder / f"given-{name}.h5", given))
-                options[name] = given
-            (report,) = command.run("init", self._ready(), *command.options(options))
+                passed[name] = given
+            (report,) = command.run("init", self._ready(), *command.options(passed))
         return report
 
     def plan(self, tasks: int = 1) -> Record:
@@ -132,11 +140,13 @@ class Experiment:
         self._training = weakref.ref(training)
         return training
 
-    def test(self, trials: Optional[int] = None, neurons: Neurons = None, **options: Any) -> TestResults:
+    @takes(TestOptions)
+    def test(self, trials: Optional[int] = None, neurons: Neurons = None, **options: "Unpack[TestOptions]") -> TestResults:
         """Simulates trials with frozen weights (by default, one of each condition) and returns the results.
 
         ``neurons``: the neurons whose currents are recorded, or ``"all"``; by default, the first ``example_neurons``, and some that
-        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.        """
+        figures show. :meth:`simulate` gives the spikes of all neurons. Other options are those of ``entrain test``, such as ``seed``.
+        """
         everything = isinstance(neurons, str) and neurons == "all"
         chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
@@ -200,6 +210,7 @@ class Experiment:
             spikes._keep(np.arange(0, len(spikes.conditions), 2))
         return spikes
 
+    @takes(PerturbOptions)
     def perturb(
         self,
         trials: Optional[int] = None,
@@ -211,10 +222,7 @@ class Experiment:
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
         during_s: Optional[Tuple[Time, Time]] = None,
-        controls: Optional[int] = None,
-        restore: Optional[Checkpoint] = None,
-        spikes: Optional[str] = None,
-        **options: Any,
+        **options: "Unpack[PerturbOptions]",
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
 
@@ -222,7 +230,8 @@ class Experiment:
         they receive in addition. ``cut``: synapses that have no effect. Neurons are a filter such as ``"area == 'ALM'"`` or ``"10%"``, rows
         of a table with their ids, ids such as ``by_id([55, 8])``, indices such as ``by_index([0, 1])``, or a Boolean mask; synapses are a
         filter such as ``"from.area == 'TH' and to.area == 'ALM'"``. ``during_s``: beginning and end of the perturbation, in seconds after
-        the event that the recorded trials are aligned to, or as texts such as ``"go+100ms"``; by default, it lasts for the whole trial.
+        the event that the recorded trials are aligned to, or as texts such as ``"go+100ms"``; by default, it lasts for the whole
+        trial.
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
@@ -233,7 +242,7 @@ class Experiment:
         are those of ``entrain perturb``.
         """
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
-        given = {"ntrials": trials, "controls": controls, "restore": restore, "spikes": spikes, "no_plot": True, **change, **options}
+        given: Dict[str, object] = {"ntrials": trials, "no_plot": True, **change, **options}
         shown, *_ = command.run("perturb", self._ready(), *command.options(arguments.perturbation(given, self.directory), joined=True))
         return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
@@ -267,7 +276,14 @@ class Experiment:
         return run_scan(self._ready(), trials, name, given, options)
 
     def sweep(
-        self, loops: int = 100, seeds: "int | None" = None, trials: int = 40, threads: "int | None" = None, **parameters: object
+        self,
+        loops: int = 100,
+        seeds: "int | None" = None,
+        trials: int = 40,
+        threads: "int | None" = None,
+        *,
+        format: Optional[str] = None,  # noqa: A002
+        **parameters: object,
     ) -> Record:
         """Trains networks that differ in seeds and parameters, several side by side, and compares them.
 
@@ -278,7 +294,7 @@ class Experiment:
         the sweep is interrupted, the same call continues it.
         """
         values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
-        words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "set": values})
+        words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "format": format, "set": values})
         networks: List[Record] = []
         try:
             networks.extend(command.lines("sweep", self._ready(), *words))
@@ -290,7 +306,8 @@ class Experiment:
         swept = {name: np.array([_number(network.settings[name]) for network in networks]) for name in networks[0].settings}
         return Record({"network": columns.pop("network"), **swept, **columns})
 
-    def analyse(self, trials: int = 20, **options: object) -> Record:
+    @takes(AnalyseOptions)
+    def analyse(self, trials: int = 20, **options: "Unpack[AnalyseOptions]") -> Record:
         """Measures what the network has learned and how it works. Returns a record of tables, each of which has an array for each column.
 
         ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
@@ -303,7 +320,8 @@ class Experiment:
         tables = {name: aligned.labelled(read_table(self.directory / f"analysis-{name}.csv")) for name in names}
         return Tables(tables, warnings=result.warnings)
 
-    def export(self, to: str, **options: object) -> Path:
+    @takes(ExportOptions)
+    def export(self, to: str, **options: "Unpack[ExportOptions]") -> Path:
         """Writes the trained network for another simulator: ``"sonata"``, ``"brian2"`` or ``"npz"``.
 
         Returns the path of a script that runs it. Other options are those of ``entrain export``.

@@ -8,8 +8,10 @@ from typing import Any, Mapping, Optional, Union
 from . import alignment, command
 from .command import EntrainError
 from .data_directory import Experiment, PARAMETERS, plain_value
+from .options import ImportOptions
 from .recordings import FittedNetwork
 from .results import PerturbationResults
+from .signatures import Unpack, takes
 
 _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 
@@ -33,11 +35,12 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
     return Experiment(directory)
 
 
+@takes(ImportOptions)
 def import_run(
     source: "Union[str, os.PathLike[str]]",
     directory: "Union[str, os.PathLike[str]]",
     restore: Union[int, str, None] = None,
-    **options: object,
+    **options: "Unpack[ImportOptions]",
 ) -> Experiment:
     """Imports a data directory of TrainSpikingNet.jl. ``restore``: its checkpoint. Other options are those of ``entrain import``."""
     command.run("import", os.fspath(source), os.fspath(directory), *command.options({"restore": restore, **options}))

@@ -8,7 +8,7 @@ import re
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Tuple
 
-from . import checkpoints
+from . import checkpoints, jobs
 from .alignment import fingerprint
 from .command import EntrainError, warn
 from .http_files import PARAMETERS, PART_BYTES, PLANS, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
@@ -24,9 +24,9 @@ def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], setting
         name = _provide_for_fit(cluster, given, send_as, job)
     else:
         name = _provide(cluster, given, send_as, init=fits or job.get("kind") == "sweep" or bool(settings.get("init_tasks")))
-    for field in ("recording", "perturbations"):
-        if file := job.get(field):
-            job[field] = _held(cluster, file, name) or _send_file(cluster, file, f"files-{fingerprint(Path(file))}")
+    for field in jobs.file_fields(job):
+        file = job[field]
+        job[field] = _held(cluster, file, name) or _send_file(cluster, file, f"files-{fingerprint(Path(file))}")
     return name, {**settings, "job": job} if job else dict(settings)
 
 

@@ -4,6 +4,8 @@ import re
 import shlex
 import tempfile
 
+from .options import SWITCHES
+
 # The beginning of the name of a folder in which arguments are saved for the command. It leaves such folders out of converted files.
 _FOLDER = "entrain-arguments-"
 _SAVED = re.compile(re.escape(tempfile.gettempdir()) + r"\S*?" + _FOLDER + r"\w+[/\\](\w+)\.\w+")
@@ -14,7 +16,7 @@ _FLAG = re.compile(f"({_COMMAND})" + r"""|(?<![\w-])--([a-z][a-z-]*[a-z])(?:([ =
 # The command repeats its own arguments for each way to read a recording, and adds the options that choose it.
 _READING = re.compile(r"(?m)^    .* --output json (--.*)$")
 _NUMBERED = re.compile(r"\((silence|drive) (\d+(?:[,:]\d+)*)(?=\)|: )")
-_SWITCH = re.compile(r"no-.*|(keep|drop)-silence|drop-gaps|contiguous|blocks|simultaneous|impute-conditions|save-best|dry-run|replace")
+_SWITCHES = SWITCHES | {"save_best", "replace"}
 _WITH_WORDS = ("inputs", "values", "time-unit", "event-time-unit", "spikes", "restore", "session-id")
 _WORDS = ("tiled", "pulses", "cues", "none", "counts", "rates", "deconvolved", "s", "ms", "all", "latest", "best")
 _RENAMED = {
@@ -48,7 +50,7 @@ def _keywords(options: str) -> str:
 
 def _argument(command: str, flag: str, separator: str, following: str) -> str:
     name = _RENAMED.get(command, {}).get(flag, flag.replace("-", "_"))
-    if _SWITCH.fullmatch(flag):
+    if flag.replace("-", "_") in _SWITCHES or flag.startswith("no-"):
         return f"{name}=True{separator}{following}"
     if re.fullmatch(r"""-?[\d.]+|[A-Z]+|(['"]).*\1""", following):
         return f"{name}={following}"

@@ -13,12 +13,14 @@ from .command import EntrainError
 from .data_directory import Experiment
 from .identifiers import by_id
 from .messages import folder_for_arguments
+from .options import CompareOptions, ConvertOptions, FitOptions, InspectOptions
 from .prediction import Prediction
 from .record import Record
 from .recorded_counts import read_counts
 from .recorded_trials import RecordedTrials
 from .results import long_table
 from .sessions import Session, Trials, session_file, stimulations_file, trials_file
+from .signatures import Unpack, takes
 from .spikes import Spikes
 from .tables import Tables, read_column, read_table
 
@@ -318,14 +320,8 @@ class FittedNetwork(Experiment):
         return results._plot(chosen, task, rates.model_hz[task][:, chosen], rates.recorded_hz[task][:, chosen], label, ax)
 
 
-def inspect(
-    session: Session,
-    *,
-    source_bin: Optional[Time] = None,
-    time_unit: Optional[str] = None,
-    dataset: Optional[str] = None,
-    **options: object,
-) -> Record:
+@takes(InspectOptions)
+def inspect(session: Session, *, source_bin: Optional[Time] = None, **options: "Unpack[InspectOptions]") -> Record:
     """Says what a recording contains, and what each part of it is read as.
 
     ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple or
@@ -338,37 +334,29 @@ def inspect(
     ['cue', 'id', 'side', 'start_time', 'stop_time']
     """
     with folder_for_arguments() as folder:
-        given = {"source_bin": arguments.time(source_bin), "time_unit": time_unit, "dataset": dataset, **options}
+        given = {"source_bin": arguments.time(source_bin), **options}
         file = session_file(session, Path(folder), given)
         (found,) = command.run("inspect", file, *command.options(given, joined=True))
     return found
 
 
+@takes(ConvertOptions)
 def convert(
     session: Session,
     target: Union[str, "os.PathLike[str]"],
     trials: Optional[Trials] = None,
     *,
     units: Union[Mapping[str, Any], Sequence[Any], None] = None,
-    align: Optional[str] = None,
     window: Union[str, Sequence[Time], None] = None,
-    by: Union[str, Sequence[str], None] = None,
-    folds: Optional[int] = None,
-    contiguous: bool = False,
-    fold_column: Optional[str] = None,
-    keep_units: Optional[str] = None,
-    keep_trials: Optional[str] = None,
     stimulations: Optional[Trials] = None,
     bin: Optional[Time] = None,  # noqa: A002
     smooth: Optional[Time] = None,
     source_bin: Optional[Time] = None,
-    time_unit: Optional[str] = None,
-    dataset: Optional[str] = None,
     clock_offset: Optional[Time] = None,
     simultaneous: bool = False,
     blocks: bool = False,
     sessions: Any = None,
-    **options: object,
+    **options: "Unpack[ConvertOptions]",
 ) -> Recording:
     """Cuts a recording into trials, and computes the PSTHs of each condition. Writes them to the file ``target``.
 
@@ -403,39 +391,23 @@ def convert(
         simultaneous = simultaneous and blocks
     if sessions is not None and (session is not None or units is not None):
         raise EntrainError("session, units: must be None with a table of sessions; its columns source and units take their place")
-    options.update(simultaneous=simultaneous, blocks=blocks)
+    passed: Dict[str, object] = {**options, "simultaneous": simultaneous, "blocks": blocks}
     with folder_for_arguments() as folder:
         given: Dict[str, object] = {
-            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), {"source_bin": source_bin, **options}),
-            "trials": None if trials is None else trials_file(trials, Path(folder)), "align": align, "window": arguments.window(window),
-            "by": by, "folds": folds, "contiguous": contiguous, "fold_column": fold_column,
-            "bin": arguments.time(bin), "source_bin": arguments.time(source_bin),
-            "clock_offset": arguments.time(clock_offset), "keep_units": keep_units, "keep_trials": keep_trials,
+            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), {"source_bin": source_bin, **passed}),
+            "trials": None if trials is None else trials_file(trials, Path(folder)), "window": arguments.window(window),
             "stimulations": None if stimulations is None else stimulations_file(stimulations, Path(folder)),
-            "smooth": arguments.time(smooth), "time_unit": time_unit, "dataset": dataset, **options,
+            "bin": arguments.time(bin), "source_bin": arguments.time(source_bin), "clock_offset": arguments.time(clock_offset),
+            "smooth": arguments.time(smooth), **passed,
         }  # fmt: skip
         files = [session_file(session, Path(folder), given, units=cast(Any, units))] if sessions is None else []
         (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
     return Recording(target, result.warnings)
 
 
+@takes(FitOptions)
 def fit(
-    directory: Union[str, "os.PathLike[str]"],
-    recording: Union[str, "os.PathLike[str]"],
-    *,
-    fold: Optional[int] = None,
-    nloops: Optional[int] = None,
-    seed: Optional[int] = None,
-    excitatory: Optional[str] = None,
-    inputs: Optional[str] = None,
-    hidden: Optional[int] = None,
-    events: Union[str, Sequence[str], None] = None,
-    predict: Union[str, Sequence[str], None] = None,
-    no_couplings: Optional[bool] = None,
-    variability: Optional[bool] = None,
-    set: Union[Mapping[str, object], str, Sequence[str], None] = None,  # noqa: A002
-    threads: Optional[int] = None,
-    **options: object,
+    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[FitOptions]"
 ) -> FittedNetwork:
     """Trains a network on a recording from :func:`convert`, tests it, and compares both.
 
@@ -454,22 +426,13 @@ def fit(
     network minus denoised baseline: +0.2 ± 0.6 points
     noise-corrected R² 99.2 % (baseline 96.5 %, denoised baseline 99.1 %)
     """
-    given: Dict[str, object] = {
-        "fold": fold, "nloops": nloops, "seed": seed, "excitatory": excitatory, "inputs": inputs, "events": events, "predict": predict,
-        **arguments.couplings(no_couplings), **arguments.variability(variability), "hidden": hidden, "set": set, "threads": threads,
-        **options,
-    }  # fmt: skip
-    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(given, joined=True))
+    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(arguments.fit(options), joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)
 
 
+@takes(CompareOptions)
 def compare(
-    directory: Union[str, "os.PathLike[str]"],
-    recording: Union[str, "os.PathLike[str]"],
-    *,
-    fold: Optional[int] = None,
-    perturbation: Optional[str] = None,
-    **options: object,
+    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[CompareOptions]"
 ) -> Comparison:
     """Compares the last test of a network with a recording, after ``fit``, ``simulate(100)`` or ``test(100, spikes="all")``.
 
@@ -484,8 +447,8 @@ def compare(
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     """
-    simulated = stored.last_simulation(Path(directory)) if perturbation is None else None
-    given: Dict[str, object] = {"fold": fold, "perturbation": perturbation, "saved_in": simulated, **options}
+    simulated = stored.last_simulation(Path(directory)) if options.get("perturbation") is None else None
+    given: Dict[str, object] = {"saved_in": simulated, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
     return _comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
 

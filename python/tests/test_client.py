@@ -112,9 +112,9 @@ class ExperimentTest(unittest.TestCase):
 
     def test_names_the_one_way_to_perturb(self) -> None:
         former: Any = {"silence": "10%", "during": (100, 400)}
-        for call in (self.net.perturb, self.net.simulate):
+        for name in ("perturb", "simulate"):
             with self.assertRaisesRegex(entrain.EntrainError, "during: give during_s"):
-                call(2, **former)
+                getattr(self.net, name)(2, **former)
         with self.assertRaisesRegex(entrain.EntrainError, "use 'entrain perturb'"):
             self.net.test(2, **former)
 

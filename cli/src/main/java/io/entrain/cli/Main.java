@@ -12,15 +12,11 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Entry point of the {@code entrain} command. */
 public final class Main {
@@ -79,10 +75,6 @@ public final class Main {
     int columns = asksForHelp ? Terminal.columns().orElse(MAX_HELP_WIDTH) : MAX_HELP_WIDTH;
     line.setUsageHelpWidth(Math.clamp(columns, MIN_HELP_WIDTH, MAX_HELP_WIDTH));
     line.setUsageHelpLongOptionsMaxWidth(columns < MAX_HELP_WIDTH ? NARROW_OPTION_WIDTH : OPTION_WIDTH);
-    line.setExecutionStrategy(parsed -> {
-      refuseRepeatedOptions(parsed.asCommandLineList().getLast());
-      return new CommandLine.RunLast().execute(parsed);
-    });
     line.setParameterExceptionHandler((e, _) -> ErrorReport.usage(e));
     line.setExecutionExceptionHandler((e, _, _) -> ErrorReport.failure(e, line));
     Optional<String> problem = FileNames.problem(args);
@@ -94,16 +86,6 @@ public final class Main {
       return checkOutput(line, line.execute(withoutFolderExpansion(OriginalUsage.withOwnOptions(args))));
     } catch (Error e) {
       return ErrorReport.failure(e, line);
-    }
-  }
-
-  /** Picocli does this only outside of groups of options. In a group, it begins anew, and forgets all options that came before. */
-  private static void refuseRepeatedOptions(CommandLine command) {
-    Set<OptionSpec> seen = new HashSet<>();
-    for (OptionSpec option : command.getParseResult().matchedOptions()) {
-      if (!option.isMultiValue() && !seen.add(option)) {
-        throw new ParameterException(command, "option '" + option.longestName() + "' should be specified only once");
-      }
     }
   }
 

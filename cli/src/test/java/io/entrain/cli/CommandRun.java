@@ -6,8 +6,12 @@ import io.entrain.cli.output.Screen;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** The result of a command that ran in this JVM. */
 record CommandRun(int code, String out, String err) {
@@ -35,5 +39,11 @@ record CommandRun(int code, String out, String err) {
             words, environment, new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
     String messages = err.toString(StandardCharsets.UTF_8).replaceAll("(?m)^" + Pattern.quote(Screen.PROGRESS) + ".*\\R", "");
     return new CommandRun(code, out.toString(StandardCharsets.UTF_8), messages);
+  }
+
+  /** All flags that a command takes. */
+  static List<String> flags(CommandLine command) {
+    CommandSpec spec = command.getCommandSpec();
+    return Stream.concat(spec.optionsMap().keySet().stream(), spec.negatedOptionsMap().keySet().stream()).toList();
   }
 }

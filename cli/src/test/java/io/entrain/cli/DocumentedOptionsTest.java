@@ -48,7 +48,7 @@ class DocumentedOptionsTest {
   void shouldNameOnlyExistingOptions(Path document) throws IOException {
     String text = Files.readString(document);
     Set<String> all =
-        COMMANDS.values().stream().flatMap(command -> command.getCommandSpec().optionsMap().keySet().stream()).collect(Collectors.toSet());
+        COMMANDS.values().stream().flatMap(command -> CommandRun.flags(command).stream()).collect(Collectors.toSet());
     CODE.matcher(text).results().forEach(
         code -> assertThat(options(code.group(1)))
             .map(option -> OriginalUsage.withOwnOptions(new String[] {"train", option})[1])
@@ -57,6 +57,6 @@ class DocumentedOptionsTest {
     COMMAND.matcher(text).results().forEach(
         command -> assertThat(options(command.group(2)))
             .as(command.group())
-            .isSubsetOf(COMMANDS.get(command.group(1)).getCommandSpec().optionsMap().keySet()));
+            .isSubsetOf(CommandRun.flags(COMMANDS.get(command.group(1)))));
   }
 }

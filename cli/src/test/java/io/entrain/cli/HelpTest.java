@@ -45,7 +45,7 @@ class HelpTest {
   void shouldHaveAFlagForEachOptionThatJobsName() {
     assertThat(
         EntrainCommand.line(Map.of()).getSubcommands().values().stream()
-            .flatMap(line -> line.getCommandSpec().optionsMap().keySet().stream()))
+            .flatMap(line -> CommandRun.flags(line).stream()))
         .containsAll(OptionNames.all().stream().map(name -> Screen.withFlags("`" + name + "`")).toList());
   }
 
@@ -109,7 +109,7 @@ class HelpTest {
       assertThat(lines)
           .noneMatch(
               line -> line.contains(" io.entrain.")
-                  && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|request\\.|fit\\.method\\.RecordedNetwork\\$Inputs ).*"));
+                  && !line.matches(".* io\\.entrain\\.((cli|client|config)\\.|request\\.|fit\\.RecordedNetwork\\$Inputs ).*"));
     }
   }
 }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -257,17 +258,29 @@ class RemoteClientIT {
   @Test
   @Tag("slow")
   void shouldSendAndFetchFromPython() throws IOException, InterruptedException {
+    installCommand();
+    runPython("test_cluster.TransferTest");
+  }
+
+  @Test
+  @Tag("slow")
+  @Timeout(3600)
+  void shouldGiveEachOptionTheSameResultsHereSubmittedAndFromPython() throws IOException, InterruptedException {
+    installCommand();
+    runPython("test_options");
+  }
+
+  private void installCommand() throws IOException {
     String classes = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     String script =
         "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -cp '%s' %s \"$@\"\n"
             .formatted(ProcessHandle.current().info().command().orElseThrow(), classes, Main.class.getName());
     assertThat(Files.writeString(laptop.resolve("entrain"), script).toFile().setExecutable(true)).isTrue();
-    runPython("test_cluster.TransferTest");
   }
 
   @Test
   void shouldSendAndFetchFromPythonWithoutTheEngine() throws IOException, InterruptedException {
-    runPython("test_cluster.WithoutEngineTest", "test_connection");
+    runPython("test_cluster.WithoutEngineTest", "test_connection", "test_options.CoverageTest");
   }
 
   private void runPython(String... tests) throws IOException, InterruptedException {

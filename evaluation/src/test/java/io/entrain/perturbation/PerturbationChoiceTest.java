@@ -119,8 +119,8 @@ class PerturbationChoiceTest {
   @Test
   void shouldNotTakeTwoNeuronsForADecimalNumber() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence;from\n9,10;0,0\n");
-    assertThat(PerturbationFile.read(file, TRIALS))
-        .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 500.0, null));
+    assertThat(PerturbationFile.read(file, Optional.empty()))
+        .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 0.0, null));
   }
 
   @Test

@@ -7,8 +7,10 @@ import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.JobOutputs;
 import io.entrain.cli.output.Screen;
 import io.entrain.plot.Format;
+import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.FitRequest;
+import io.entrain.request.ImportRequest;
 import io.entrain.request.InitRequest;
 import io.entrain.request.PerturbRequest;
 import io.entrain.request.Request;
@@ -37,7 +39,10 @@ public class JobCommand extends BaseCommand {
 
   /** The command with all its options. */
   public CommandLine line() {
-    CommandLine line = new CommandLine(this).addMixin("request", request).addMixin("threads", threads).addMixin("output", output);
+    CommandLine line = new CommandLine(this).addMixin("request", request).addMixin("output", output);
+    if (request instanceof Submittable || request instanceof AnalyseRequest || request instanceof ImportRequest) {
+      line.addMixin("threads", threads);
+    }
     if (request instanceof Submittable && !(request instanceof InitRequest)) {
       line.addMixin("gpu", gpu);
     }

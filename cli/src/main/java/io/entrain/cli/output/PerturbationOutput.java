@@ -162,7 +162,7 @@ public final class PerturbationOutput {
   }
 
   private static String percent(double share) {
-    return String.format(Locale.ROOT, "%.1f %%", 100 * share);
+    return RunText.number("%.1f %%", 100 * share);
   }
 
   private static String hz(Estimate rate) {

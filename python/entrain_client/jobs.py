@@ -1,0 +1,36 @@
+"""Jobs as the control API takes them."""
+
+from typing import Any, Dict, List, Mapping
+
+from . import command
+from .command import EntrainError
+from .options import JOB_FIELDS
+
+
+def of(kind: str, options: Mapping[str, object]) -> Dict[str, Any]:
+    """The job of a command such as ``fit``. ``options``: by their names on the command line, with ``_`` in place of ``-``."""
+    job: Dict[str, Any] = {"kind": kind}
+    for name, value in options.items():
+        if value is None:
+            continue
+        if name not in JOB_FIELDS[kind]:
+            raise EntrainError(f"{name}: is no option of '{kind}' on a cluster")
+        path, form = JOB_FIELDS[kind][name]
+        *group, field = path.split(".")
+        (job.setdefault(group[0], {}) if group else job)[field] = _converted(value, form)
+    return job
+
+
+def _converted(value: object, form: str) -> object:
+    if form in ("string", "file"):
+        return ",".join(command.texts(value))
+    if form == "names":
+        return [name for text in command.texts(value) for name in text.split(",")]
+    if form == "array":
+        return command.texts(value)
+    return bool(value) if form == "boolean" else value
+
+
+def file_fields(job: Mapping[str, Any]) -> List[str]:
+    """The fields of a job that name a file."""
+    return [field for field, form in JOB_FIELDS.get(job.get("kind", ""), {}).values() if form == "file" and job.get(field)]
