@@ -54,7 +54,7 @@ class StoredResultsTest(unittest.TestCase):
         self.assertGreater(first.denoised_difference_error, 0)
         for result in (first, study):
             self.assertRegex(repr(result), r"^network minus denoised baseline: [+-][\d.]+ ± [\d.]+ points\nnoise-corrected R² ")
-        with self.assertRaisesRegex(entrain.EntrainError, "fire alike in all tasks"):  # understood, but there is only one condition
+        with self.assertRaisesRegex(entrain.EntrainError, "fire alike in all conditions"):  # understood, but there is only one condition
             study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))
         self.assertEqual(list(effects.folds.fold), [1, 2])

@@ -42,7 +42,7 @@ public final class PerturbationEffect {
   /** The effect in another task. */
   public PerturbationEffect task(int index) {
     if (index < 0 || index >= tasks()) {
-      throw new ConfigException("task " + index + ": must be 0 to " + (tasks() - 1));
+      throw new ConfigException("condition " + index + ": must be 0 to " + (tasks() - 1));
     }
     return new PerturbationEffect(results, verdicts, sessions, index, warnings);
   }

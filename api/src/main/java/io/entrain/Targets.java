@@ -48,6 +48,6 @@ public final class Targets {
 
   @Override
   public String toString() {
-    return "targets of " + neurons() + " neurons in " + tasks() + " tasks, " + tasks.getFirst().rows().length + " values each";
+    return "targets of " + neurons() + " neurons in " + tasks() + " conditions, " + tasks.getFirst().rows().length + " values each";
   }
 }

@@ -28,7 +28,7 @@ public final class TestTrials {
   /** The trials of another task. */
   public TestTrials task(int index) {
     if (index < 0 || index >= tasks()) {
-      throw new ConfigException("task " + index + ": must be 0 to " + (tasks() - 1));
+      throw new ConfigException("condition " + index + ": must be 0 to " + (tasks() - 1));
     }
     return new TestTrials(results, index);
   }

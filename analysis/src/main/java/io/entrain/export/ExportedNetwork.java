@@ -54,7 +54,7 @@ public record ExportedNetwork(
     int undisturbed = experiment.undisturbed().tasks().size();
     if (task < 0 || task >= undisturbed) {
       throw new ConfigException(
-          "task %d: must be 1 to %d%s".formatted(
+          "condition %d: must be 1 to %d%s".formatted(
               task + 1, undisturbed, task >= 0 && task < tasks ? "; trials with stimulated neurons cannot be exported" : ""));
     }
     ConfigException.requireAtLeast(1, "trial", trial + 1);

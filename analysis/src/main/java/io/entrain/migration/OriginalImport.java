@@ -190,7 +190,7 @@ public final class OriginalImport {
     List<NeuronTable> targets = tables.targets();
     if (stimulus.size() != targets.size()) {
       throw new ConfigException(
-          "%s: X_stim.jld2 has %d tasks, and utarg.jld2 has %d: must be as many".formatted(source, stimulus.size(), targets.size()));
+          "%s: X_stim.jld2 has %d conditions, and utarg.jld2 has %d: must be as many".formatted(source, stimulus.size(), targets.size()));
     }
     List<NeuronTable> rates = config.population().feedForward() > 0 ? tables.feedForwardRates() : List.of();
     InitialActivity activity = InitialPass.run(config, constants, staticSynapses, threads);
@@ -260,7 +260,7 @@ public final class OriginalImport {
 
   private void writeCurve(ExperimentConfig config, int lastLoop, int tasks, boolean inTurn) {
     if (tasks > 1 && !inTurn) {
-      notes.accept("the learning curve was not imported, because it does not say which task each loop has trained");
+      notes.accept("the learning curve was not imported, because it does not say which condition each loop has trained");
       return;
     }
     List<LoopSummary> loops;

@@ -139,7 +139,7 @@ final class ParameterTranslation {
     if (RANDOM.matcher(order(parameters)).matches()) {
       translation.set("choose_task", "random");
     } else if (has(ORDER) && !isInTurn(parameters)) {
-      translation.stop(parameters.describe(ORDER) + ": is your own order of tasks (docs/how-to/plugins.md)", "choose_task = in_turn");
+      translation.stop(parameters.describe(ORDER) + ": is your own order of conditions (docs/how-to/plugins.md)", "choose_task = in_turn");
     }
   }
 

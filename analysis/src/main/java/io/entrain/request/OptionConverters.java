@@ -150,7 +150,7 @@ public final class OptionConverters {
       try {
         return NeuronList.text(NeuronList.parse("", text));
       } catch (ConfigException _) {
-        throw new TypeConversionException("'" + text + "' must be tasks counted from 1, such as 1:2 or 3,1");
+        throw new TypeConversionException("'" + text + "' must be conditions counted from 1, such as 1:2 or 3,1");
       }
     }
   }

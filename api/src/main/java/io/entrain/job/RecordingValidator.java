@@ -235,13 +235,13 @@ final class RecordingValidator {
       }
     }
     if (recording.tasks() > network.tasks()) {
-      return Optional.of("it has %d tasks, and the network %d".formatted(recording.tasks(), network.tasks()));
+      return Optional.of("it has %d conditions, and the network %d".formatted(recording.tasks(), network.tasks()));
     }
     for (int task = 0; task < Math.min(network.conditions().size(), recording.conditions().size()); task++) {
       if (!EarlierRecordings.comparableLabel(network.conditions().get(task))
           .equals(EarlierRecordings.comparableLabel(recording.conditions().get(task)))) {
         return Optional.of(
-            "it has other tasks: number %d is \"%s\", and \"%s\" in the network".formatted(
+            "it has other conditions: number %d is \"%s\", and \"%s\" in the network".formatted(
                 task + 1, recording.conditions().get(task), network.conditions().get(task)));
       }
     }

@@ -126,10 +126,10 @@ public final class SourceResolver {
     List<String> numbers = List.of(text.split(",", -1));
     refuse(
         "`itasks` " + text, !numbers.stream().allMatch(number -> number.matches("[1-9]\\d{0,8}")),
-        "must be tasks counted from 1, such as 3,1");
+        "must be conditions counted from 1, such as 3,1");
     refuse(
         "`itasks`", !sources.feedforwardRates.isEmpty(),
-        "cannot be combined with `feedforward_rates`; give a file for each task instead");
+        "cannot be combined with `feedforward_rates`; give a file for each condition instead");
     refuse(
         "`itasks`", sources.targetFiles().stream().anyMatch(file -> ConvertedRecording.session(file).isPresent()),
         "does not apply to a converted recording; choose its conditions when you convert it, with `keep_trials`");

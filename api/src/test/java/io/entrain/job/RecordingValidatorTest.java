@@ -45,10 +45,10 @@ class RecordingValidatorTest {
 
   @Test
   void shouldNameOtherTasks() {
-    assertDiffers(new Content(3, List.of(), 3, List.of(), CUE, 2000), "it has 3 tasks, and the network 2");
+    assertDiffers(new Content(3, List.of(), 3, List.of(), CUE, 2000), "it has 3 conditions, and the network 2");
     assertDiffers(
         new Content(3, List.of(), 1, List.of("side = right"), CUE, 2000),
-        "it has other tasks: number 1 is \"side = right\", and \"side = left\" in the network");
+        "it has other conditions: number 1 is \"side = right\", and \"side = left\" in the network");
     assertThat(RecordingValidator.difference(NETWORK, new Content(3, List.of(), 1, List.of("side = left"), CUE, 2000), true)).isEmpty();
   }
 

@@ -138,7 +138,7 @@ class FitCommandIT {
     Path recording = temporary.resolve("spikes.csv");
     Files.writeString(recording, spikes);
     Path converted = temporary.resolve("session.h5");
-    assertThat(CommandRun.of("convert", recording, converted).out()).contains("no task has more than one trial");
+    assertThat(CommandRun.of("convert", recording, converted).out()).contains("no condition has more than one trial");
     CommandRun run = CommandRun.of("fit", temporary.resolve("network"), converted, "-n", 2);
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.out()).contains("the explained variance is not known").doesNotContain("NaN");

@@ -77,6 +77,7 @@ class OriginalUsageTest {
     try (Hdf5File targets = Hdf5File.open(data.resolve("utarg.h5"))) {
       assertThat(targets.doubles("utarg")).hasSize(2 * 800).startsWith(3).endsWith(1);
     }
-    assertThat(CommandRun.of("init", data, "-u", file, "--itasks", "3:4").err()).contains("--itasks: there is no task 4; the files have 3");
+    assertThat(CommandRun.of("init", data, "-u", file, "--itasks", "3:4").err())
+        .contains("--itasks: there is no condition 4; the files have 3");
   }
 }

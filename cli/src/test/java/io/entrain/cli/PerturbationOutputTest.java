@@ -93,7 +93,7 @@ class PerturbationOutputTest {
         "--silence 10% -n 1 | trials = 1: a perturbation needs at least 2, for the standard errors",
         "--silence 10% --spikes 1:4 | --spikes 1:4: must be all, because the results of a perturbation contain all neurons",
         "--shift cue:20ms --from 10ms | --from, --to: cannot be combined with --shift, which says itself when inputs change",
-        "--strength cue:0% | --strength: the network has no feed-forward neurons, which tell it of events and tasks",
+        "--strength cue:0% | --strength: the network has no feed-forward neurons, which tell it of events and conditions",
         "--mix 1:50%,2:50% --controls 2 | --controls: these are sets of neurons, and --mix changes the inputs of the network"
       })
   void shouldRefuseWhatMakesNoSense(String options, String message) {

@@ -55,7 +55,7 @@ class ShellCommandIT {
       assertThat(lines)
           .contains("Experiment " + data + ": 64 neurons, not trained yet. help() shows the functions.", "dt: 0.1 ms")
           .contains("weights after loop 3", "trials: 3, rates: 10")
-          .anyMatch(line -> line.matches("loop 3, task 1: .* Hz, correlation .*"))
+          .anyMatch(line -> line.matches("loop 3, condition 1: .* Hz, correlation .*"))
           .anyMatch(line -> line.startsWith("files: ") && line.contains("test-psth-task1.pdf") && line.contains("learning-curve.pdf"))
           .anyMatch(line -> line.contains("loops = 0: must be at least 1"))
           .anyMatch(line -> line.startsWith("train(100) "));

@@ -35,7 +35,7 @@ public final class EventPulses implements FeedForwardRates {
     double startMs(int inTask) {
       EventResponses.require(
           timesMs.length == 1 || inTask < timesMs.length,
-          "an event has %d times: there is a task %d".formatted(timesMs.length, inTask + 1));
+          "an event has %d times: there is a condition %d".formatted(timesMs.length, inTask + 1));
       return timesMs[timesMs.length == 1 ? 0 : inTask];
     }
   }
@@ -87,7 +87,7 @@ public final class EventPulses implements FeedForwardRates {
           pair.matches() ? new Mixture(Integer.parseInt(pair.group(1)) - 1, Integer.parseInt(pair.group(2)) - 1) : new Mixture(0, 0);
       EventResponses.require(
           mixture.first != mixture.second && Math.max(mixture.first, mixture.second) < tasks,
-          "mixtures = \"%s\": must be pairs of different tasks from 1 to %d, such as \"1&2, 2&3\"".formatted(text, tasks));
+          "mixtures = \"%s\": must be pairs of different conditions from 1 to %d, such as \"1&2, 2&3\"".formatted(text, tasks));
       mixtures.add(mixture);
     }
     return mixtures;

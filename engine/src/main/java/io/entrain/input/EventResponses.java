@@ -222,7 +222,8 @@ public final class EventResponses implements FeedForwardRates {
   private double time(int event, int task) {
     double[] times = eventsMs.get(event);
     require(
-        times.length == 1 || task < times.length, "event %d has %d times: there is a task %d".formatted(event + 1, times.length, task + 1));
+        times.length == 1 || task < times.length,
+        "event %d has %d times: there is a condition %d".formatted(event + 1, times.length, task + 1));
     return times[times.length == 1 ? 0 : task];
   }
 }

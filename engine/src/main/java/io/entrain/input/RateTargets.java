@@ -27,7 +27,7 @@ public record RateTargets(TargetCurrents rates, RicciardiTransfer[] transfers, d
     try {
       return transfers[neuron].meanInput(rateHz);
     } catch (ConfigException e) {
-      String place = "%s: the rate of neuron %d in task %d, row %d: ".formatted(origin, neuron + 1, task + 1, row + 1);
+      String place = "%s: the rate of neuron %d in condition %d, row %d: ".formatted(origin, neuron + 1, task + 1, row + 1);
       throw new ConfigException(place + e.getMessage(), e);
     }
   }

@@ -68,7 +68,8 @@ class EventPulsesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"jitter = 1, below 1", "mixtures = \"1&3\", from 1 to 2", "mixtures = \"1&1\", different tasks", "mixtures = left, such as"})
+  @CsvSource({"jitter = 1, below 1", "mixtures = \"1&3\", from 1 to 2", "mixtures = \"1&1\", different conditions",
+    "mixtures = left, such as"})
   void shouldRefuseVariationsThatCannotBeTrained(String argument, String rule) {
     assertThatThrownBy(() -> pulses("feedforward_rates.args." + argument)).hasMessageContaining(rule);
   }

@@ -104,7 +104,7 @@ class EventResponsesTest {
   @Test
   void shouldRefuseATaskWithoutATime() {
     assertThatThrownBy(() -> responses(2, "events = cue, cue = [0 ms, 0 ms]").response(2, 0)).isInstanceOf(ConfigException.class)
-        .hasMessage("feedforward_rates.args: event 1 has 2 times: there is a task 3");
+        .hasMessage("feedforward_rates.args: event 1 has 2 times: there is a condition 3");
   }
 
   private static double highest(EventResponses responses, int task, int neurons, double timeMs) {

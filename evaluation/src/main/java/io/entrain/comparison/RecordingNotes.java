@@ -51,7 +51,8 @@ public final class RecordingNotes {
         notes.add(
             String.format(
                 Locale.ROOT,
-                "only %.0f %% of the variance of the mean responses is signal, the rest is noise; use more trials for each task, such as"
+                "only %.0f %% of the variance of the mean responses is signal, the rest is noise; use more trials for each condition,"
+                    + " such as"
                     + " fewer conditions in --by, or only units that fire more, such as --keep-units \"rate > 1\"",
                 100 * Math.max(0, signal)));
       }
@@ -60,7 +61,8 @@ public final class RecordingNotes {
       notes.add("there is a single neuron, and a network needs at least two");
     }
     if (converted.trials().rows() == converted.rates().size()) {
-      notes.add("no task has more than one trial, so a network also learns noise, and cannot be tested on trials that it has not seen");
+      notes.add(
+          "no condition has more than one trial, so a network also learns noise, and cannot be tested on trials that it has not seen");
     }
     double seconds = converted.timing().lengthS();
     if (seconds > LONG_S) {

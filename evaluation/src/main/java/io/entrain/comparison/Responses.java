@@ -15,7 +15,7 @@ record Responses(BinnedSpikes model, BinnedSpikes recorded, int neurons, int tas
     BinnedSpikes ofModel = new BinnedSpikes(model, neurons, tasks, bins, binMs);
     for (int task = 0; task < tasks; task++) {
       if (ofModel.trials(task * neurons) < 1) {
-        throw new ConfigException("task %d: must have at least one trial of the network".formatted(task + 1));
+        throw new ConfigException("condition %d: must have at least one trial of the network".formatted(task + 1));
       }
     }
     return new Responses(ofModel, new BinnedSpikes(recorded, neurons, tasks, bins, binMs), neurons, tasks, binMs);

@@ -31,7 +31,7 @@ public record SessionTrials(SessionPart part, Supplier<SpikeTrains> reader) {
         trials.neurons() == part.neurons().length && trials.trials().stream().allMatch(trial -> part.ownTask(trial.task()) >= 0);
     if (!matches && !part.group().isEmpty()) {
       throw new DataFileException(
-          file, "group " + part.group(), "must have the neurons and tasks of session " + SafeText.quoted(part.name()));
+          file, "group " + part.group(), "must have the neurons and conditions of session " + SafeText.quoted(part.name()));
     }
     return trials;
   }

@@ -129,7 +129,7 @@ final class ChangedInputs {
       return Integer.parseInt(name) - 1;
     }
     throw wrong(
-        (named.isEmpty() ? "there is no task " + name : name + " names several tasks") + "; there are "
+        (named.isEmpty() ? "there is no condition " + name : name + " names several conditions") + "; there are "
             + IntStream.range(0, tasks).mapToObj(task -> (task + 1) + (task < conditions.size() ? " (" + conditions.get(task) + ")" : ""))
                 .collect(Collectors.joining(", ")));
   }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * By how much a perturbation changed the firing rates of a network, as {@code entrain test} has measured it.
+ * By how much a perturbation changed the firing rates of a network, as {@code entrain perturb} has measured it.
  *
  * @param changes change of each neuron in each bin of each task, Hz; NaN for the perturbed neurons
  * @param reliability share of the variance of the changes that is not noise of trials

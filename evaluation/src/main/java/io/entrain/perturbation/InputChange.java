@@ -97,7 +97,7 @@ public sealed interface InputChange extends Change {
     public static Mix parse(String text) {
       Map<String, Double> shares = new LinkedHashMap<>();
       for (String part : text.split(",")) {
-        Pair pair = Pair.of("--mix", part, "tasks and their shares, such as 'left: 75%, right: 25%'");
+        Pair pair = Pair.of("--mix", part, "conditions and their shares, such as 'left: 75%, right: 25%'");
         if (shares.put(pair.name(), pair.share()) != null) {
           throw new ConfigException("--mix " + text + ": " + pair.name() + " is given twice");
         }

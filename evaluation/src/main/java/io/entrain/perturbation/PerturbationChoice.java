@@ -207,7 +207,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
       throw new ConfigException(
           String.format(
               Locale.ROOT,
-              "%s: %s comes %.0f to %.0f ms after the beginning of the trials, depending on the task; give a time after another "
+              "%s: %s comes %.0f to %.0f ms after the beginning of the trials, depending on the condition; give a time after another "
                   + "event, or such as 500ms",
               option, name, earliest, latest));
     }

@@ -113,7 +113,7 @@ public final class PerturbationResultsFile {
       List<String> names = names(directory);
       throw new ConfigException(
           file + ": there is no such file; "
-              + (names.isEmpty() ? "'entrain test' with a perturbation writes one" : "tested were " + String.join(", ", names)));
+              + (names.isEmpty() ? "'entrain perturb' writes one" : "tested were " + String.join(", ", names)));
     }
     try (Hdf5File results = Hdf5File.open(file)) {
       return PerturbationChoice.parse(fileName, results.textAttribute("/", PERTURBATION));
@@ -177,7 +177,7 @@ public final class PerturbationResultsFile {
       long[] shape = file.shape("change_hz");
       if (shape.length != 3 || errors.length != changes.length) {
         throw new DataFileException(
-            path, "datasets change_hz, change_error_hz", "must be tasks x bins x neurons; run 'entrain test' again");
+            path, "datasets change_hz, change_error_hz", "must be conditions x bins x neurons; run 'entrain perturb' again");
       }
       int neurons = Math.toIntExact(shape[2]);
       int[] perturbed = file.ints("neurons");

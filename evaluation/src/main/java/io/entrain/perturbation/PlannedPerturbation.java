@@ -124,11 +124,11 @@ record PlannedPerturbation(
       throw new ConfigException("--controls: these are sets of neurons, and " + change.option() + " changes the inputs of the network");
     }
     if (experiment.config().population().feedForward() == 0) {
-      throw new ConfigException(change.option() + ": the network has no feed-forward neurons, which tell it of events and tasks");
+      throw new ConfigException(change.option() + ": the network has no feed-forward neurons, which tell it of events and conditions");
     }
     boolean alike = experiment.tasks().stream().map(TaskTables::feedForwardRates).distinct().count() == 1;
     if (change instanceof InputChange.Mix && alike) {
-      throw new ConfigException("--mix: the feed-forward neurons of this network fire alike in all tasks");
+      throw new ConfigException("--mix: the feed-forward neurons of this network fire alike in all conditions");
     }
     if (change instanceof InputChange.Strength(String _, double strength) && EventPulses.areInputsOf(experiment.config())) {
       double max = 1 / (experiment.config().generators().feedForwardRates().number("peak") * time.dtMs());

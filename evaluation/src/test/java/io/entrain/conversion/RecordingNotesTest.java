@@ -91,7 +91,7 @@ class RecordingNotesTest {
 
   @Test
   void shouldSayThatASingleTrialCannotBeTested() {
-    assertThat(notes(1, 1, 0.8, new Window(0, 1))).singleElement().asString().startsWith("no task has more than one trial");
+    assertThat(notes(1, 1, 0.8, new Window(0, 1))).singleElement().asString().startsWith("no condition has more than one trial");
   }
 
   @Test

@@ -80,7 +80,7 @@ class ChangedInputsTest {
         "strength | cue: 300% | must be between 0 and 200 %",
         "mix | left: 40%, right: 40% | the shares must add up to 100 %",
         "mix | 1: 50%, 1: 50% | 1 is given twice",
-        "mix | up: 100% | there is no task up; there are 1 (side = left, light = 1), 2 (side = right, light = 1)"})
+        "mix | up: 100% | there is no condition up; there are 1 (side = left, light = 1), 2 (side = right, light = 1)"})
   void shouldSayWhatIsWrong(String kind, String change, String message) {
     double[] rows = new double[10];
     assertThatThrownBy(() -> rates(kind, change, rows, rows)).isInstanceOf(ConfigException.class).hasMessageContaining(message)

@@ -102,7 +102,7 @@ class PerturbationChoiceTest {
     assertThatThrownBy(() -> PerturbationChoice.timeMs("--from", "cue+1s", TRIALS)).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith("or after one of the events tone, go_cue, reward, such as tone+200ms");
     assertThatThrownBy(() -> PerturbationChoice.timeMs("--to", "reward", TRIALS)).isInstanceOf(ConfigException.class)
-        .hasMessageStartingWith("--to: reward comes 1600 to 1900 ms after the beginning of the trials, depending on the task");
+        .hasMessageStartingWith("--to: reward comes 1600 to 1900 ms after the beginning of the trials, depending on the condition");
   }
 
   @Test

@@ -106,7 +106,7 @@ public final class CouplingEstimator {
     IntPredicate fitted = trial -> !leftOut.get(trial);
     ExpectedCounts expected = new ExpectedCounts(trials, fitted);
     if (expected.leftOutTrials().length < FEWEST_LEFT_OUT || expected.fluctuatingBins() <= 0) {
-      return new NotDetermined("too few trials of a task were recorded to know how single trials differ from the mean");
+      return new NotDetermined("too few trials of a condition were recorded to know how single trials differ from the mean");
     }
     Choice best = recorded < MIN_ALWAYS_SCREENED ? choose(expected, targets(recorded)) : chooseInSample(expected, fitted);
     if (best == null) {

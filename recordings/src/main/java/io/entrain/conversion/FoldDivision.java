@@ -80,7 +80,7 @@ final class FoldDivision {
     count = rule.countFor(sizes);
     if (most < count) {
       throw NothingLeft.refusal(
-          "--folds " + count + ": no task has more than " + trials(most)
+          "--folds " + count + ": no condition has more than " + trials(most)
               + (choice.count() == 1 ? "; to divide a recording without trials, list segments of equal length in --trials" : ""));
     } else if (rule.count() != null) {
       groups.dropIf(trials -> trials.length < count, _ -> " has fewer trials than --folds " + count);

@@ -205,7 +205,7 @@ public record ConvertedRecording(
     try (Hdf5File file = Hdf5File.open(path)) {
       long[] shape = file.shape(file.textAttribute("/", TARGETS));
       if (shape.length != 3) {
-        throw new DataFileException(path, "its targets", "must have 3 dimensions: tasks, rows and neurons");
+        throw new DataFileException(path, "its targets", "must have 3 dimensions: conditions, rows and neurons");
       }
       Timing timing = new Timing(file.number("/", START), file.number("/", BIN), Math.toIntExact(shape[1]));
       String task = TRIALS + "/" + TASK;

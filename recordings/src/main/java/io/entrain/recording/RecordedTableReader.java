@@ -77,7 +77,7 @@ public final class RecordedTableReader {
       try (StoredTables file = StoredTables.open(given.path())) {
         TableDataset dataset = TableDataset.of(file, given.dataset(), targets, this::fits);
         if (files.size() > 1 && dataset.values().shape().length > 2) {
-          throw dataset.refusal("", "must have 2 dimensions, because each file contains one task");
+          throw dataset.refusal("", "must have 2 dimensions, because each file contains one condition");
         }
         boolean timeFirst = isTimeFirst(dataset, timeAxis.or(() -> ConvertedRecording.targets(file.path()).map(_ -> TimeAxis.FIRST)));
         long found = timeFirst ? dataset.last() : dataset.first();
@@ -92,7 +92,7 @@ public final class RecordedTableReader {
     }
     for (int task : tasks) {
       if (task >= tables.size()) {
-        throw new ConfigException("`itasks`: there is no task %d; the files have %d".formatted(task + 1, tables.size()));
+        throw new ConfigException("`itasks`: there is no condition %d; the files have %d".formatted(task + 1, tables.size()));
       }
     }
     Stream<double[]> chosen = tasks.isEmpty() ? tables.stream() : tasks.stream().map(tables::get);
@@ -164,7 +164,7 @@ public final class RecordedTableReader {
         }
         table = AxisOrder.reverse(table, new long[] {columns, rows});
       }
-      requireValid(dataset, single ? "" : ", task " + (task + 1) + ",", table);
+      requireValid(dataset, single ? "" : ", condition " + (task + 1) + ",", table);
       noteConstantColumns(table);
       tables.add(table);
     }
@@ -198,7 +198,7 @@ public final class RecordedTableReader {
         .filter(column -> IntStream.range(1, rows).allMatch(row -> table[row * columns + column] == table[column])).boxed().toList();
     if (targets && !constant.isEmpty()) {
       notes.add(
-          "task %d: %s constant and will have no correlation: %s (counted from 0); columns are neurons".formatted(
+          "condition %d: %s constant and will have no correlation: %s (counted from 0); columns are neurons".formatted(
               tables.size() + 1, constant.size() == 1 ? "1 column is" : constant.size() + " columns are",
               SafeText.list(constant, MAX_COLUMNS_SHOWN, String::valueOf)));
     }

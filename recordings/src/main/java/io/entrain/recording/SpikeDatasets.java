@@ -112,7 +112,7 @@ public record SpikeDatasets(long[] offsets, double[] startMs, double[] stopMs, i
     for (int trial = 0; trial < count; trial++) {
       boolean ascending = offsets[trial] >= 0 && offsets[trial] <= offsets[trial + 1] && offsets[trial + 1] <= spikes;
       require(file, OFFSETS, ascending, "must ascend from 0 to the number of spikes");
-      require(file, TASK, tasks[trial] >= 0 && tasks[trial] < maxTasks, "must be tasks counted from 0");
+      require(file, TASK, tasks[trial] >= 0 && tasks[trial] < maxTasks, "must be conditions counted from 0");
     }
   }
 

@@ -192,7 +192,8 @@ public record Stimulation(
         && IntStream.range(0, task.length).allMatch(i -> task[i] == first + i + 1 && undisturbed[i] >= 1 && undisturbed[i] <= first);
     if (!valid) {
       throw new DataFileException(
-          file.path(), "group stimulation", "must describe the last tasks, with an undisturbed task and a value of each neuron for each");
+          file.path(), "group stimulation",
+          "must describe the last conditions, with an undisturbed condition and a value of each neuron for each");
     }
     int[] directions = file.exists(DIRECTION) ? file.array(int[].class, DIRECTION, task.length) : new int[task.length];
     List<OptionalDouble> intensities = readIfAny(file, INTENSITY, task.length);

@@ -32,7 +32,7 @@ record TableDataset(Path file, String what, Table values, long first, long last)
     long[] shape = values.shape();
     String what = "dataset " + name + " (" + Shapes.describe(shape) + ")";
     if (!isTable(shape)) {
-      throw new DataFileException(file.path(), what, "must have 2 dimensions (time and neurons) or 3 (tasks first)");
+      throw new DataFileException(file.path(), what, "must have 2 dimensions (time and neurons) or 3 (conditions first)");
     }
     return new TableDataset(file.path(), what, values, shape[shape.length - 2], shape[shape.length - 1]);
   }

@@ -110,7 +110,7 @@ class ConverterTest {
     assertThat(conversion.result().tasks()).containsExactly("side=b");
     assertThat(conversion.trialChoice().dropped()).containsEntry("side=a has fewer trials than --folds 3", List.of(1, 3));
     assertThatThrownBy(() -> convert(settings(Optional.empty(), Optional.empty(), List.of("side"), 4)))
-        .hasMessage("--folds 4: no task has more than 3 trials");
+        .hasMessage("--folds 4: no condition has more than 3 trials");
   }
 
   @Test

@@ -132,7 +132,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
   private static void requireSameTasks(ExperimentFiles files, String name, List<?> tables, List<NeuronTable> targets) {
     if (tables.size() != targets.size()) {
       throw new DataFileException(
-          files.path(ExperimentFiles.TARGETS), "contains " + targets.size() + " tasks",
+          files.path(ExperimentFiles.TARGETS), "contains " + targets.size() + " conditions",
           name + " has " + tables.size() + "; run init again");
     }
   }

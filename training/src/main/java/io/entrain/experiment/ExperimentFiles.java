@@ -387,7 +387,7 @@ public final class ExperimentFiles {
         throw new DataFileException(
             path(name),
             "dataset " + dataset + " has the shape " + Arrays.toString(shape),
-            "must be tasks x " + rows + " x " + neurons + "; run init again");
+            "must be conditions x " + rows + " x " + neurons + "; run init again");
       }
       List<NeuronTable> tables = new ArrayList<>();
       for (int task = 0; task < shape[0]; task++) {
@@ -457,7 +457,7 @@ public final class ExperimentFiles {
     long tasks = file.hasAttribute("/", DRAWN_TASKS) ? file.integer("/", DRAWN_TASKS) : 0;
     if (tasks < 0 || tasks > Integer.MAX_VALUE) {
       throw new DataFileException(
-          file.path(), "attribute " + DRAWN_TASKS + " is " + tasks, "must be a number of tasks; run init again");
+          file.path(), "attribute " + DRAWN_TASKS + " is " + tasks, "must be a number of conditions; run init again");
     }
     return (int) tasks;
   }

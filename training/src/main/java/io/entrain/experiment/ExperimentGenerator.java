@@ -185,7 +185,7 @@ public final class ExperimentGenerator {
       double value = precision == Precision.FLOAT32 ? (float) rows[row] : rows[row];
       if (!Double.isFinite(value)) {
         throw new ConfigException(
-            "%s: the stimulus of neuron %d in task %d is %s in row %d: must be a finite number"
+            "%s: the stimulus of neuron %d in condition %d is %s in row %d: must be a finite number"
                 .formatted(config.generators().stimulus().plugin(), neuron + 1, task + 1, value, row + 1));
       }
     }

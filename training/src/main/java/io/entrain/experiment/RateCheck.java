@@ -54,7 +54,7 @@ record RateCheck(List<Path> files, Optional<TargetSource.Rows> rows, RecordedTab
           double rateHz = tables.value(task, row, column);
           if (!possible.test(rateHz)) {
             int rowInFile = rows.map(TargetSource.Rows::first).orElse(0) + row;
-            String what = "the rate of %s %d in task %d (row %d, column %d, counted from 0) is %.5g Hz";
+            String what = "the rate of %s %d in condition %d (row %d, column %d, counted from 0) is %.5g Hz";
             throw new DataFileException(
                 files.get(files.size() == 1 ? 0 : task),
                 String.format(Locale.ROOT, what, neurons, neuron + 1, task + 1, rowInFile, column, rateHz), rule);

@@ -34,7 +34,7 @@ public final class TargetRowsCheck {
         int neuron = notFinite(table.rows()[row], table.neurons(), needed);
         if (neuron >= 0) {
           throw new ConfigException(
-              "%s: the %s of neuron %d in task %d is %s in row %d: must be a finite number"
+              "%s: the %s of neuron %d in condition %d is %s in row %d: must be a finite number"
                   .formatted(origin, what, neuron + 1, task + 1, table.get(row, neuron), row + 1));
         }
       }

@@ -173,7 +173,7 @@ public final class ExperimentInitializer {
     int undisturbed = plan.tasks() - plan.stimulations().size();
     if (inputTables != 1 && inputTables != undisturbed) {
       throw new ConfigException(
-          "--feedforward-rates: the files contain %d tasks, and the experiment has %d; give one table for each task, or one for all"
+          "--feedforward-rates: the files contain %d conditions, and the experiment has %d; give one table for each, or one for all"
               .formatted(inputTables, undisturbed));
     }
     return plan;

@@ -105,10 +105,10 @@ final class NwbUnits {
     Map<String, String> columns = new LinkedHashMap<>();
     columns.put("start_time", "beginning of the trial, s");
     columns.put("stop_time", "end of the trial, s");
-    columns.put("task", "task of the trial, from 0");
+    columns.put("task", "condition of the trial, from 0");
     if (Arrays.stream(tasks).allMatch(task -> task < conditions.size())) {
       writer.variableLengthTexts(TRIALS + "/condition", Arrays.stream(tasks).mapToObj(conditions::get).toList());
-      columns.put("condition", "what the recorded trials of this task have in common");
+      columns.put("condition", "what the recorded trials of this condition have in common");
     }
     table(typed(writer, TRIALS, "core", "TimeIntervals"), TRIALS, "simulated trials, one after the other", columns);
   }

@@ -55,7 +55,7 @@ public record TaskChoice(int tasks, IntUnaryOperator order, GuidanceConfig guide
   private static int required(PluginConfig plugin, int task, int loop, int tasks) {
     if (task < 0 || task >= tasks) {
       throw new ConfigException(
-          "%s: plugin %s: chose task %d for loop %d: must be 0 to %d, because tasks count from 0"
+          "%s: plugin %s: chose condition %d for loop %d: must be 0 to %d, because conditions count from 0"
               .formatted(plugin.block(), plugin.plugin(), task, loop, tasks - 1));
     }
     return task;
@@ -80,7 +80,7 @@ public record TaskChoice(int tasks, IntUnaryOperator order, GuidanceConfig guide
     return tooShort
         ? Optional.of(
             "guided_loops = %d: training ends after loop %d, too early for a network that was guided; train at least %d loops%s"
-                .formatted(guided.loops(), lastLoop, enough, tasks > 1 ? " of each task" : ""))
+                .formatted(guided.loops(), lastLoop, enough, tasks > 1 ? " of each condition" : ""))
         : Optional.empty();
   }
 

@@ -109,7 +109,7 @@ class ExperimentFilesIT {
         new EditedFile(file).put(dataset, new int[count], count).save();
         use(name, dataset + " of " + count + " whole numbers");
         new EditedFile(file).put(dataset, new float[count * NEURONS], count, 1, NEURONS).save();
-        use(name, dataset + " of " + count + " tasks");
+        use(name, dataset + " of " + count + " conditions");
       }
       Files.write(file, whole);
     }

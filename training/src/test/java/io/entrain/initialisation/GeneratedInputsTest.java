@@ -43,14 +43,14 @@ class GeneratedInputsTest {
   void shouldRefuseAStimulusWithNan() {
     assertThatThrownBy(() -> new SmallExperiment(directory, "stimulus.plugin = \"" + BrokenStimulus.class.getName() + '"').init())
         .isInstanceOf(ConfigException.class)
-        .hasMessage(BrokenStimulus.class.getName() + ": the stimulus of neuron 71 in task 1 is NaN in row 5: must be a finite number");
+        .hasMessage(BrokenStimulus.class.getName() + ": the stimulus of neuron 71 in condition 1 is NaN in row 5: must be a finite number");
   }
 
   @Test
   void shouldRefuseTargetsBeyondTheRangeOfThePrecision() {
     assertThatThrownBy(() -> new SmallExperiment(directory, "targets.plugin = \"" + HugeTargets.class.getName() + '"').init())
         .isInstanceOf(ConfigException.class)
-        .hasMessage(HugeTargets.class.getName() + ": the target of neuron 71 in task 1 is Infinity in row 3: must be a finite number");
+        .hasMessage(HugeTargets.class.getName() + ": the target of neuron 71 in condition 1 is Infinity in row 3: must be a finite number");
   }
 
   @Test
@@ -61,7 +61,7 @@ class GeneratedInputsTest {
     new Hdf5Writer(FileHeader.current("")).doubles("u", currents, 20, 100).write(file);
     SmallExperiment experiment = new SmallExperiment(directory, "");
     TargetSource source = TargetSources.of(new TargetSource.Activity.Currents(), file);
-    assertThatThrownBy(() -> experiment.init(source)).hasMessageStartingWith(file + ": the target of neuron 71 in task 1 is Infinity");
+    assertThatThrownBy(() -> experiment.init(source)).hasMessageStartingWith(file + ": the target of neuron 71 in condition 1 is Infinity");
   }
 
   /** If stim_off is not a multiple of learn_every, the last row may end after the trial. */

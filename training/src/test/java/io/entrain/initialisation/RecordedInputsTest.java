@@ -100,7 +100,7 @@ class RecordedInputsTest {
     Path high = table("high.h5", ROWS, 3, 9809);
     assertThatThrownBy(() -> init(experiment, 0, null, high))
         .hasMessage(
-            high + ": the rate of feed-forward neuron 3 in task 1 (row 19, column 2, counted from 0) is 10001 Hz: "
+            high + ": the rate of feed-forward neuron 3 in condition 1 (row 19, column 2, counted from 0) is 10001 Hz: "
                 + "must be at most 10000 Hz, one spike per time step; rates must be in Hz");
   }
 
@@ -110,6 +110,6 @@ class RecordedInputsTest {
     Path rates = table("a.h5", ROWS, 3, 0);
     assertThatThrownBy(() -> init(experiment, 3, null, rates, rates))
         .hasMessage(
-            "--feedforward-rates: the files contain 2 tasks, and the experiment has 3; give one table for each task, or one for all");
+            "--feedforward-rates: the files contain 2 conditions, and the experiment has 3; give one table for each, or one for all");
   }
 }

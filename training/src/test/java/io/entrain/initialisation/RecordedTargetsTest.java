@@ -103,7 +103,7 @@ class RecordedTargetsTest {
     assertThatThrownBy(() -> experiment.init(TargetSources.of(RATES, table("low.h5", ROWS, 100, 4), table("high.h5", ROWS, 100, 195.5))))
         .isInstanceOf(DataFileException.class)
         .hasMessageEndingWith(
-            "high.h5: the rate of neuron 1 in task 2 (row 3, column 0, counted from 0) is 196.28 Hz: must be below"
+            "high.h5: the rate of neuron 1 in condition 2 (row 3, column 0, counted from 0) is 196.28 Hz: must be below"
                 + " 196.08 Hz, the limit 1/(refrac + dt) for refrac = 5.0 ms; rates must be in Hz");
     assertThat(experiment.file("w0Index.h5")).doesNotExist();
   }

@@ -216,7 +216,7 @@ class RecordedTableReaderTest {
     Path three = write("three.h5", new double[][][] {table(5, 3)});
     assertRefused(
         () -> Reading.of(one, three).read(5, 3),
-        three + ": dataset /rates (1 x 5 x 3): must have 2 dimensions, because each file contains one task");
+        three + ": dataset /rates (1 x 5 x 3): must have 2 dimensions, because each file contains one condition");
   }
 
   @Test
@@ -238,7 +238,7 @@ class RecordedTableReaderTest {
     Path file = write("rates.h5", new double[][][] {table(6, 3), table});
     assertRefused(
         () -> Reading.of(file).rows(2, 5).read(4, 3),
-        file + ": dataset /rates (2 x 6 x 3), task 2, contains Infinity in row 5, column 0 (counted from 0): targets must be finite");
+        file + ": dataset /rates (2 x 6 x 3), condition 2, contains Infinity in row 5, column 0 (counted from 0): targets must be finite");
   }
 
   @Test
@@ -259,7 +259,7 @@ class RecordedTableReaderTest {
       row[1] = 0;
     }
     assertThat(Reading.of(write("rates.h5", table)).read(5, 3).notes())
-        .containsExactly("task 1: 1 column is constant and will have no correlation: 1 (counted from 0); columns are neurons");
+        .containsExactly("condition 1: 1 column is constant and will have no correlation: 1 (counted from 0); columns are neurons");
   }
 
   @Test
@@ -320,7 +320,7 @@ class RecordedTableReaderTest {
         () -> Reading.of(empty).read(5, 3), empty + ": no dataset of numbers with 2 or 3 dimensions: the file has no datasets");
     assertRefused(
         () -> Reading.of(file).dataset("/time").read(5, 3),
-        file + ": dataset /time (5): must have 2 dimensions (time and neurons) or 3 (tasks first)");
+        file + ": dataset /time (5): must have 2 dimensions (time and neurons) or 3 (conditions first)");
     assertRefused(() -> Reading.of(file).dataset("Pyr").read(5, 3), file + ": no dataset Pyr: the file has /time");
   }
 

@@ -104,7 +104,7 @@ class TrainingPlanTest {
     assertThat(choice.of(1)).isEqualTo(1);
     assertThatThrownBy(() -> choice.of(2))
         .isInstanceOf(ConfigException.class)
-        .hasMessage("choose_task: plugin " + name + ": chose task 2 for loop 2: must be 0 to 1, because tasks count from 0");
+        .hasMessage("choose_task: plugin " + name + ": chose condition 2 for loop 2: must be 0 to 1, because conditions count from 0");
   }
 
   private static LoopSummary loop(int number, int task, TaskCorrelations before, double correlation) {
@@ -270,7 +270,8 @@ class TrainingPlanTest {
   void shouldWarnIfARunEndsSoonAfterGuidedLoops() {
     assertThat(GUIDED.guidanceWarning(5))
         .hasValue(
-            "guided_loops = 2: training ends after loop 5, too early for a network that was guided; train at least 3 loops of each task");
+            "guided_loops = 2: training ends after loop 5, too early for a network that was guided;"
+                + " train at least 3 loops of each condition");
     assertThat(GUIDED.guidanceWarning(6)).isEmpty();
     assertThat(TaskChoice.inTurn(2).guidanceWarning(1)).isEmpty();
   }

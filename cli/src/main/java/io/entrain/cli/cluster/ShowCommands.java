@@ -100,7 +100,7 @@ public final class ShowCommands {
                 Locale.ROOT, "%.3f s, %.3f Hz", loop.path("elapsed_seconds").asDouble(),
                 loop.path("rate_hz").asDouble()));
         line("correlation", RunText.correlation(loop));
-        line("by task", RunText.correlations(loop));
+        line("by condition", RunText.correlations(loop));
         line("validation", RunText.validation(loop, "single_trials"));
         line("  mean", RunText.validation(loop, "mean_of_trials"));
         line("  explained", RunText.validation(loop, "explained"));

@@ -121,7 +121,7 @@ public final class SubmitCommand extends ClientCommand {
 
   private int initTasks() {
     if (tasks != null && !init) {
-      throw new ParameterException(spec().commandLine(), "--tasks: only with --init; an initialised directory has its tasks already");
+      throw new ParameterException(spec().commandLine(), "--tasks: only with --init; an initialised directory has its conditions already");
     }
     return init ? tasks == null ? 1 : tasks : 0;
   }

@@ -37,7 +37,7 @@ public final class ShellSession implements Progress {
   public void loopCompleted(LearningCurve.Loop loop) {
     screen.line(
         String.format(
-            Locale.ROOT, "loop %d, task %d: %.2f Hz, correlation %.5f (%.2f s)", loop.number(), loop.task() + 1, loop.rateHz(),
+            Locale.ROOT, "loop %d, condition %d: %.2f Hz, correlation %.5f (%.2f s)", loop.number(), loop.task() + 1, loop.rateHz(),
             loop.correlation(), loop.seconds()));
   }
 
