@@ -38,7 +38,7 @@ class Case(NamedTuple):
 FITS = [
     Case(None, dict(seed=3, nloops=4, inputs="tiled", events="cue", excitatory="id < 9", couplings=True, predict="blue", set="sig = 0.25")),
     Case(None, dict(seed=4, nloops=4, no_couplings=True, no_variability=True), dict(no_variability=None, variability=False)),
-    Case(None, dict(seed=5, nloops=2, inputs="pulses", hidden=24, variability=True)),
+    Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True)),
 ]
 PERIOD = {"from": "50ms", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
@@ -108,8 +108,8 @@ def results(directory: Path) -> Dict[str, Any]:
     found: Dict[str, Any] = {}
     for file in directory.rglob("*"):
         name = file.relative_to(directory).as_posix()
-        if "/." in f"/{name}" or Path(file.name).exists() or file.name.startswith("given-"):
-            continue  # hidden, or an input that was sent
+        if "/." in f"/{name}" or Path(file.name).exists() or "ckpt" in file.name:
+            continue  # hidden; an input that was sent; or divided by nodes, with a digest in the learning curve
         if file.suffix == ".csv":
             with file.open(encoding="utf-8", newline="") as text:
                 for column in zip(*csv.reader(text)):

@@ -73,6 +73,14 @@ public final class OptionConverters {
     }
   }
 
+  /** The same as a number of seconds. */
+  public static final class WholeSeconds implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return new Time().convert(text).toSeconds();
+    }
+  }
+
   /** A time in seconds, written with its unit, such as {@code 20ms} or {@code -1.5s}. */
   public static final class Seconds implements ITypeConverter<Double> {
     private static final Pattern FORM = Pattern.compile("([+-]?(?:\\d+\\.?\\d*|\\.\\d+))\\s*(ms|s)");

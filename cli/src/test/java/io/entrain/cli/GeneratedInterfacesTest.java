@@ -8,10 +8,11 @@ import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.entrain.request.OptionConverters;
+import io.entrain.request.OptionGroup;
 import io.entrain.request.Request;
 import io.entrain.request.RequestOption;
 import io.entrain.request.Submittable;
+import io.entrain.request.TrainingChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ class GeneratedInterfacesTest {
   private static String kind(RequestOption option) {
     return switch (option.field().getType().getSimpleName()) {
       case "boolean", "Boolean" -> "boolean";
-      case "int", "Integer", "Long" -> "integer";
+      case "int", "Integer", "long", "Long" -> "integer";
       case "double", "Double" -> "number";
       case "String", "Inputs" -> "string";
       case "List" -> "array";
@@ -77,6 +78,11 @@ class GeneratedInterfacesTest {
     ObjectNode api = (ObjectNode) JSON.readTree(API.toFile());
     for (Submittable request : Request.all(Submittable.class)) {
       api.withObject("/components/schemas").set(stem(request) + "Job", schema(request));
+    }
+    TrainingChoices defaults = new TrainingChoices();
+    for (RequestOption option : RequestOption.of(TrainingChoices.class)) {
+      api.withObject("/components/schemas/RunSettings/properties")
+          .set(option.jsonPath().getFirst(), property(option, defaults).putPOJO("default", option.valueIn(defaults)));
     }
     DefaultIndenter lines = new DefaultIndenter("  ", "\n");
     Separators separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER)
@@ -93,21 +99,19 @@ class GeneratedInterfacesTest {
     ArrayNode required = schema.putArray("required").add("kind");
     ObjectNode properties = schema.putObject("properties");
     properties.putObject("kind").put("type", "string").putArray("enum").add(request.command());
-    CommandSpec command = CommandSpec.forAnnotatedObject(request);
     for (RequestOption option : sentOptions(request)) {
-      ArgSpec argument = command.args().stream().filter(each -> option.field().equals(each.userObject())).findFirst().orElseThrow();
       List<String> path = option.jsonPath();
       if (path.size() == 1) {
-        properties.set(path.getFirst(), property(option, argument));
+        properties.set(path.getFirst(), property(option, request));
       } else if (request.toJson().path(path.getFirst()).isArray()) {
         properties.putObject(path.getFirst()).put("type", "array")
             .put("description", "The other options, as the command line has them, such as --rates=rates.h5.")
             .putObject("items").put("type", "string");
       } else {
         properties.putIfAbsent(path.getFirst(), closedObject());
-        properties.withObjectProperty(path.getFirst()).withObjectProperty("properties").set(path.getLast(), property(option, argument));
+        properties.withObjectProperty(path.getFirst()).withObjectProperty("properties").set(path.getLast(), property(option, request));
       }
-      if (argument.required()) {
+      if (option.declaration() == null) {
         required.add(path.getFirst());
       }
     }
@@ -118,7 +122,9 @@ class GeneratedInterfacesTest {
     return JSON.createObjectNode().put("type", "object").put("additionalProperties", false);
   }
 
-  private static ObjectNode property(RequestOption option, ArgSpec argument) {
+  private static ObjectNode property(RequestOption option, OptionGroup defaults) {
+    ArgSpec argument = CommandSpec.forAnnotatedObject(defaults).args().stream().filter(each -> option.field().equals(each.userObject()))
+        .findFirst().orElseThrow();
     ObjectNode property = JSON.createObjectNode();
     String type = kind(option).replace("file", "string");
     if (argument.required()) {
@@ -136,7 +142,7 @@ class GeneratedInterfacesTest {
 
   private static boolean isTime(RequestOption option) {
     Option declared = option.declaration();
-    return declared != null && List.of(declared.converter()).contains(OptionConverters.Seconds.class);
+    return declared != null && Stream.of(declared.converter()).anyMatch(converter -> converter.getSimpleName().endsWith("Seconds"));
   }
 
   @Test

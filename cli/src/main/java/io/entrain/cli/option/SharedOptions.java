@@ -1,6 +1,5 @@
 package io.entrain.cli.option;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cli.output.Screen;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.ConfigException;
@@ -8,10 +7,10 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.request.OptionConverters;
 import io.entrain.request.Request;
 import io.entrain.request.Section;
+import io.entrain.request.TrainingChoices;
 import io.entrain.training.NetworkTrainer;
-import io.entrain.training.TrainOptions;
-import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,7 +21,7 @@ public final class SharedOptions {
   private SharedOptions() {}
 
   /**
-   * The options of a run.
+   * The options of a run. This is no method of {@link Training}, because picocli loads the return types of all methods for the help.
    *
    * @param initTasks number of tasks for which the nodes initialise the data directory if necessary; 0: it must be initialised already
    */
@@ -32,19 +31,8 @@ public final class SharedOptions {
           "--until %d: cannot be combined with --nloops or --restore, because training continues from the latest checkpoint up to this loop"
               .formatted(given.until));
     }
-    return new RunOptions(trainOptions(given), initTasks, given.until != null);
-  }
-
-  private static TrainOptions trainOptions(Training given) {
-    return new TrainOptions(
-        given.until != null ? given.until : given.loops != null ? given.loops : 1,
-        given.correlationInterval,
-        given.saveBest,
-        RestorePoint.ofOption(given.restore),
-        given.checkpointEvery,
-        given.checkpointLoops,
-        TrainOptions.ValidationInterval.of(given.validateEvery, given.validateTrials),
-        TrainOptions.Patience.of(given.patience, given.minLoops, given.minGain));
+    int loops = given.until != null ? given.until : Objects.requireNonNullElse(given.loops, 1);
+    return new RunOptions(RunOptions.training(given, loops), initTasks, given.until != null);
   }
 
   /** The option for the number of threads. */
@@ -164,16 +152,9 @@ public final class SharedOptions {
     }
   }
 
-  /** Training options that {@code train} and {@code submit} have in common. */
-  public static final class Training {
+  /** The options of {@code train} and {@code submit}. In the control API, {@code total} takes the place of {@code --until}. */
+  public static final class Training extends TrainingChoices {
     @Section(Section.MAIN)
-    @Option(
-        names = {"-n", "--nloops"},
-        paramLabel = "N",
-        converter = OptionConverters.Positive.class,
-        description = "Number of loops to train (default: 1).")
-    private @Nullable Integer loops;
-
     @Option(
         names = "--until",
         paramLabel = "L",
@@ -181,88 +162,5 @@ public final class SharedOptions {
         description = "Train up to loop L, from the latest checkpoint if there is one. The same command starts and continues a training, "
             + "and does nothing when it is complete.")
     private @Nullable Integer until;
-
-    @Section("What is measured and shown")
-    @Option(
-        names = {"-c", "--correlation-interval"},
-        paramLabel = "C",
-        converter = OptionConverters.Positive.class,
-        defaultValue = "1",
-        description = "Measure the correlation in every C-th loop of each condition (default: ${DEFAULT-VALUE}).")
-    private int correlationInterval;
-
-    @Section("Checkpoints")
-    @Option(
-        names = {"-s", "--save-best"},
-        description = "Also keep the checkpoint with the highest correlation (with several conditions: their mean). With "
-            + "--validate-every, the explained variance in validation trials counts.")
-    private boolean saveBest;
-
-    @Option(
-        names = {"-r", "--restore"},
-        paramLabel = "R",
-        converter = OptionConverters.Checkpoint.class,
-        description = "Continue from the checkpoint of loop R, 'best' or 'latest' (default: start with the initial weights).")
-    private @Nullable String restore;
-
-    @Option(
-        names = "--checkpoint-every",
-        paramLabel = "T",
-        defaultValue = TrainOptions.CHECKPOINT_MINUTES + "m",
-        converter = OptionConverters.Time.class,
-        description = "Time between checkpoints, such as 30s, 5m, 2h (default: ${DEFAULT-VALUE}).")
-    private Duration checkpointEvery;
-
-    @Option(
-        names = "--checkpoint-loops",
-        paramLabel = "C",
-        converter = OptionConverters.NotNegative.class,
-        defaultValue = "0",
-        description = "Also save a checkpoint every C loops (default: only by time).")
-    private int checkpointLoops;
-
-    @Section("What is measured and shown")
-    @Option(
-        names = "--validate-every",
-        paramLabel = "C",
-        converter = OptionConverters.NotNegative.class,
-        defaultValue = "0",
-        description = "After every C-th loop, simulate with frozen weights and compare with the targets (default: never). Does not "
-            + "change what is learned.")
-    private int validateEvery;
-
-    @Option(
-        names = "--validate-trials",
-        paramLabel = "M",
-        converter = OptionConverters.Positive.class,
-        defaultValue = "" + TrainOptions.VALIDATION_TRIALS,
-        description = "Number of these trials, for each condition (default: ${DEFAULT-VALUE}).")
-    private int validateTrials;
-
-    @Section("Early stopping")
-    @Option(
-        names = "--patience",
-        paramLabel = "N",
-        converter = OptionConverters.NotNegative.class,
-        defaultValue = "0",
-        description = "End training when the network has not become better for N loops (default: train all loops), by the measure with "
-            + "which --save-best chooses.")
-    private int patience;
-
-    @Option(
-        names = "--min-loops",
-        paramLabel = "L",
-        converter = OptionConverters.NotNegative.class,
-        defaultValue = "0",
-        description = "With --patience: do not end before loop L.")
-    private int minLoops;
-
-    @Option(
-        names = "--min-gain",
-        paramLabel = "G",
-        defaultValue = "0",
-        description = "With --patience: the network has become better only if the measure has grown by more than G, such as 0.005 "
-            + "(default: any gain counts).")
-    private double minGain;
   }
 }

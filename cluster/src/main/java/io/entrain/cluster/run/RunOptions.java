@@ -10,9 +10,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.request.TrainingChoices;
 import io.entrain.training.TrainOptions;
-import io.entrain.training.TrainOptions.Patience;
-import io.entrain.training.TrainOptions.ValidationInterval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,27 +58,50 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total, @N
     return new RunOptions(TrainOptions.ofLoops(1), 0, false, job);
   }
 
+  /** The options of the training loop, for this number of loops. */
+  public static TrainOptions training(TrainingChoices given, int loops) {
+    return new TrainOptions(
+        loops, given.correlationInterval, given.saveBest, RestorePoint.ofOption(given.restore), Duration.ofSeconds(given.checkpointSeconds),
+        given.checkpointLoops, TrainOptions.ValidationInterval.of(given.validateEvery, given.validateTrials),
+        TrainOptions.Patience.of(given.patience, given.minLoops, given.minGain));
+  }
+
   /** The last loop of a run that starts from a checkpoint of loop {@code base}; 0: from the beginning. */
   public int lastLoop(int base) {
     return total ? training.loops() : Math.addExact(base, training.loops());
   }
 
   /** The options in the HTTP API, in messages between nodes, and in files. */
-  private record Json(
-      @Nullable Integer loops,
-      @Nullable Integer correlationInterval,
-      @Nullable Boolean saveBest,
-      @Nullable String restore,
-      @Nullable Long checkpointSeconds,
-      @Nullable Integer checkpointLoops,
-      @Nullable Integer validateEvery,
-      @Nullable Integer validateTrials,
-      @Nullable Integer patience,
-      @Nullable Integer minLoops,
-      @Nullable Double minGain,
-      @Nullable Integer initTasks,
-      @Nullable Boolean total,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Job job) {
+  private static final class Json extends TrainingChoices {
+    public int initTasks;
+    public boolean total;
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public @Nullable Job job;
+
+    private static Json of(RunOptions options) {
+      Json json = new Json();
+      TrainOptions training = options.training;
+      json.loops = training.loops();
+      json.correlationInterval = training.correlationInterval();
+      json.saveBest = training.saveBest();
+      json.restore = training.restorePoint() == null ? null : training.restorePoint().text();
+      json.checkpointSeconds = training.checkpointEvery().toSeconds();
+      json.checkpointLoops = training.checkpointLoops();
+      if (training.validation() != null) {
+        json.validateEvery = training.validation().loops();
+        json.validateTrials = training.validation().trials();
+      }
+      if (training.patience() != null) {
+        json.patience = training.patience().loops();
+        json.minLoops = training.patience().minLoops();
+        json.minGain = training.patience().minGain();
+      }
+      json.initTasks = options.initTasks;
+      json.total = options.total;
+      json.job = options.job;
+      return json;
+    }
+
     /** Here, because 'entrain train' does not need it, and it takes a tenth of a second to create. */
     private static final JsonMapper MAPPER =
         JsonMapper.builder()
@@ -93,61 +115,17 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total, @N
     if (json.loops == null && json.job == null) {
       throw new ConfigException("settings.loops: is missing");
     }
-    RunOptions options = of(json, Objects.requireNonNullElse(json.loops, 1));
+    json.restore = "none".equals(json.restore) ? null : json.restore;
+    RunOptions options = new RunOptions(training(json, Objects.requireNonNullElse(json.loops, 1)), json.initTasks, json.total, json.job);
     if (json.job != null && !options.equals(of(json.job))) {
       throw new ConfigException("settings.job: cannot be combined with other settings; a job has its own options");
     }
     return options;
   }
 
-  private static RunOptions of(Json json, int loops) {
-    TrainOptions defaults = TrainOptions.ofLoops(loops);
-    return new RunOptions(
-        new TrainOptions(
-            loops,
-            Objects.requireNonNullElse(json.correlationInterval, defaults.correlationInterval()),
-            Objects.requireNonNullElse(json.saveBest, defaults.saveBest()),
-            json.restore == null ? null : restorePoint(json.restore),
-            json.checkpointSeconds == null ? defaults.checkpointEvery() : Duration.ofSeconds(json.checkpointSeconds),
-            Objects.requireNonNullElse(json.checkpointLoops, defaults.checkpointLoops()),
-            ValidationInterval.of(
-                Objects.requireNonNullElse(json.validateEvery, 0),
-                Objects.requireNonNullElse(json.validateTrials, TrainOptions.VALIDATION_TRIALS)),
-            Patience.of(
-                Objects.requireNonNullElse(json.patience, 0), Objects.requireNonNullElse(json.minLoops, 0),
-                Objects.requireNonNullElse(json.minGain, 0.0))),
-        Objects.requireNonNullElse(json.initTasks, 0),
-        Objects.requireNonNullElse(json.total, false),
-        json.job);
-  }
-
   @JsonValue
   private Json json() {
-    ValidationInterval validation = training.validation();
-    Patience patience = training.patience();
-    return new Json(
-        training.loops(),
-        training.correlationInterval(),
-        training.saveBest(),
-        training.restorePoint() == null ? null : training.restorePoint().text(),
-        training.checkpointEvery().toSeconds(),
-        training.checkpointLoops(),
-        validation == null ? 0 : validation.loops(),
-        validation == null ? TrainOptions.VALIDATION_TRIALS : validation.trials(),
-        patience == null ? 0 : patience.loops(),
-        patience == null ? 0 : patience.minLoops(),
-        patience == null ? 0 : patience.minGain(),
-        initTasks,
-        total,
-        job);
-  }
-
-  private static @Nullable RestorePoint restorePoint(String text) {
-    if (text.equals("none")) {
-      return null;
-    }
-    return RestorePoint.parse(text)
-        .orElseThrow(() -> new ConfigException("restore = " + text + ": must be latest, best, or the number of a loop"));
+    return Json.of(this);
   }
 
   /** The options as the HTTP API names them. */
