@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -97,6 +98,15 @@ class LauncherTest extends LauncherFixture {
       assertThat(running.readAllBytes()).asString().isEqualTo("old");
     }
     assertThat(jar).hasContent("new");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cli/toolchain.sh, for module in (.*); do", "entrain.cmd, \\$modules = (.*);"})
+  void shouldLookForChangesInEachModule(String script, String list) throws IOException {
+    String modules = Files.readString(Path.of("../pom.xml")).replaceFirst("(?s).*?<modules>(.*?)</modules>.*", "$1");
+    String listed = Pattern.compile(list).matcher(Files.readString(Path.of("..", script))).results().findFirst().orElseThrow().group(1);
+    assertThat(listed.replace("'", "").split("[, ]+"))
+        .containsExactlyInAnyOrder(modules.replaceAll("</?module>", "").strip().split("\\s+"));
   }
 
   @Test
