@@ -7,35 +7,36 @@ import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.metrics.RecordedUnits;
-import java.nio.file.Path;
+import io.entrain.result.Attachment;
+import io.entrain.result.CsvTable;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the results of an analysis as CSV files. */
+/** The results of an analysis as CSV files. */
 public final class AnalysisTables {
   private AnalysisTables() {}
 
-  public static List<Path> write(NetworkAnalysis analysis, Path directory) {
-    Map<String, CsvTable> tables = new LinkedHashMap<>();
-    tables.put("neurons", neurons(analysis.neurons()));
-    tables.put("weights", weights(analysis));
-    tables.put("similarity", similarity(analysis));
-    tables.put("eigenvalues", eigenvalues(analysis));
-    tables.put("currents", currents(analysis.currents()));
+  public static List<Attachment> of(NetworkAnalysis analysis) {
+    List<Attachment> tables = new ArrayList<>();
+    tables.add(Attachment.table("analysis-neurons", () -> neurons(analysis.neurons())));
+    tables.add(Attachment.table("analysis-weights", () -> weights(analysis)));
+    tables.add(Attachment.table("analysis-similarity", () -> similarity(analysis)));
+    tables.add(Attachment.table("analysis-eigenvalues", () -> eigenvalues(analysis)));
+    tables.add(Attachment.table("analysis-currents", () -> currents(analysis.currents())));
     if (!analysis.components().isEmpty()) {
-      tables.put("components", components(analysis.components()));
+      tables.add(Attachment.table("analysis-components", () -> components(analysis.components())));
     }
-    return tables.entrySet().stream()
-        .map(table -> table.getValue().write(directory.resolve("analysis-" + table.getKey() + ".csv"))).toList();
+    return tables;
   }
 
-  /** Writes {@code agreement.csv}. {@code names}: one for each network. */
-  public static Path write(List<Agreement> agreement, List<String> names, Path directory) {
+  /** {@code names}: one for each network. */
+  public static CsvTable agreement(List<Agreement> agreement, List<String> names) {
     CsvTable table = new CsvTable("correlation", "expected", "what", "first", "second");
     agreement.forEach(
         pair -> table.add(pair.correlation(), pair.expected(), pair.what(), names.get(pair.first()), names.get(pair.second())));
-    return table.write(directory.resolve("agreement.csv"));
+    return table;
   }
 
   private static CsvTable neurons(NetworkAnalysis.Neurons neurons) {

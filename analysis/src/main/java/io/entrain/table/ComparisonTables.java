@@ -15,6 +15,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.TestResults;
 import io.entrain.perturbation.Estimate;
+import io.entrain.result.CsvTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.entrain.files.Directories;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.NetworkReleases;
+import io.entrain.result.CsvTable;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;

@@ -7,36 +7,37 @@ import io.entrain.perturbation.GroupCounts;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
-import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
 import io.entrain.perturbation.TimeBins;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.recording.RecordedTrials;
-import java.nio.file.Path;
+import io.entrain.result.Attachment;
+import io.entrain.result.CsvTable;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The results of a perturbation as CSV files. Neurons and tasks count from 1, times from the end of the stimulus. */
 public final class PerturbationTables {
   private PerturbationTables() {}
 
-  /** Writes the tables into a data directory. With recorded trials, bins also get their time from the event. */
-  public static List<Path> write(PerturbationResults results, Path directory, Optional<RecordedTrials> recorded) {
+  /** With recorded trials, bins also get their time from the event. */
+  public static List<Attachment> of(PerturbationResults results, Optional<RecordedTrials> recorded) {
     Clock clock = new Clock(results.bins(), recorded);
-    Map<String, CsvTable> tables =
-        new TreeMap<>(Map.of("", summary(results), "-areas", areas(results, clock), "-neurons", neurons(results, clock)));
-    if (results.tasks().size() > 1) {
-      tables.put("-tasks", positions(results, clock));
-    }
+    String name = results.choice().fileName();
+    List<Attachment> tables = new ArrayList<>();
+    tables.add(Attachment.table(name, () -> summary(results)));
+    tables.add(Attachment.table(name + "-areas", () -> areas(results, clock)));
+    tables.add(Attachment.table(name + "-neurons", () -> neurons(results, clock)));
     if (results.recovery().isDefined()) {
-      tables.put("-recovery", recovery(results, clock));
+      tables.add(Attachment.table(name + "-recovery", () -> recovery(results, clock)));
     }
-    return tables.entrySet().stream()
-        .map(table -> table.getValue().write(PerturbationResultsFile.file(directory, results.choice(), table.getKey() + ".csv"))).toList();
+    if (results.tasks().size() > 1) {
+      tables.add(Attachment.table(name + "-tasks", () -> positions(results, clock)));
+    }
+    return tables;
   }
 
   /** A row for each task, period, and set of neurons: the perturbed ones, none (sham), and the controls. */

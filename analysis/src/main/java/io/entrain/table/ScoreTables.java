@@ -6,7 +6,8 @@ import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
-import java.nio.file.Path;
+import io.entrain.result.Attachment;
+import io.entrain.result.CsvTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,14 @@ import java.util.Map;
 public final class ScoreTables {
   private ScoreTables() {}
 
-  /** Writes {@code test-correlation.csv}, {@code test-neurons.csv} and, if there were several trials, {@code test-explained.csv}. */
-  public static List<Path> write(TestResults results, Path directory) {
-    List<Path> files = new ArrayList<>(List.of(correlations(results).write(directory.resolve("test-correlation.csv"))));
+  /** {@code test-explained.csv} needs several trials. */
+  public static List<Attachment> of(TestResults results) {
+    List<Attachment> tables = new ArrayList<>(List.of(Attachment.table("test-correlation", () -> correlations(results))));
     if (results.correlations().getFirst().explained().isPresent()) {
-      files.add(explained(results).write(directory.resolve("test-explained.csv")));
+      tables.add(Attachment.table("test-explained", () -> explained(results)));
     }
-    files.add(neurons(results).write(directory.resolve("test-neurons.csv")));
-    return files;
+    tables.add(Attachment.table("test-neurons", () -> neurons(results)));
+    return tables;
   }
 
   /** For each task, a row for single trials and one for the mean over all trials; then the same for each area, if there are several. */

@@ -8,6 +8,7 @@ import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TrialData;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SmoothingKernel;
+import io.entrain.result.CsvTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.recording.RecordedTrials;
+import io.entrain.result.CsvTable;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import io.entrain.analysis.NetworkAnalyser;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.experiment.ExperimentFiles;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.output.ResultFiles;
 import io.entrain.perturbation.ChangedRates;
@@ -12,6 +13,7 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
+import io.entrain.recording.RecordedTrials;
 import io.entrain.request.AnalyseRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ public final class AnalyseJob {
    *
    * @param doubt the warning that the recording may not determine the weights
    */
-  public record Network(Path directory, NetworkAnalysis analysis, Optional<Warning> doubt) implements JobEvent {}
+  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, Optional<Warning> doubt) implements JobEvent {}
 
   /** The networks in the order of the request, and the agreement of each pair. */
   public record Result(List<Network> networks, List<Agreement> agreement, List<Warning> warnings) {}
@@ -50,7 +52,8 @@ public final class AnalyseJob {
       NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
           Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore)), request.trials, request.groups,
           reporter.context().threadsFor(directory.loaded().experiment()));
-      networks.add(new Network(path, analysis, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
+      Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
+      networks.add(new Network(path, analysis, recorded, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
       networks.getLast().doubt().ifPresent(reporter::warn);
       InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
       reporter.report(networks.getLast());

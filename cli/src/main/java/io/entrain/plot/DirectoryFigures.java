@@ -1,74 +1,44 @@
 package io.entrain.plot;
 
 import io.entrain.Figures;
+import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.experiment.ExperimentDirectory;
+import io.entrain.figure.LearningCurveFigure;
+import io.entrain.figure.TestFigures;
+import io.entrain.linalg.Vectors;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
 import io.entrain.output.ResultFiles;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.resources.ResourceFile;
+import io.entrain.result.Attachment;
+import io.entrain.result.Axis;
+import io.entrain.result.Colours;
+import io.entrain.result.Figure;
+import io.entrain.result.Grid;
+import io.entrain.result.Panel;
+import io.entrain.result.Series;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Draws all results in a data directory. */
+/** Draws the results that a data directory has stored. */
 public final class DirectoryFigures implements Figures {
+
   private static final int WARM_UP_PANELS = 16;
   private static final int WARM_UP_POINTS = 120;
 
   @Override
   public List<Path> draw(Path directory, String format, int @Nullable [] neurons) {
     return draw(directory, directory.resolve(TestResultsFile.NAME), Format.parse(format), neurons);
-  }
-
-  /** Draws the learning curve, and the figures of a test that has just ended. */
-  public static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format) {
-    return drawTestAndCurve(results, directory, format, _ -> true);
-  }
-
-  private static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format, Predicate<String> chosen) {
-    List<Path> files = new ArrayList<>(LearningCurveFigure.write(LearningCurveFile.read(directory), results, directory, format));
-    files.addAll(TestFigures.write(results, directory, format, null, chosen));
-    return files;
-  }
-
-  /** Draws a figure and discards it. The first one of a process takes long, because fonts and libraries are loaded. */
-  public static void warmUp(Format format) {
-    double[] x = IntStream.range(0, WARM_UP_POINTS).asDoubleStream().toArray();
-    List<PanelGrid.Panel> panels = IntStream.range(0, WARM_UP_PANELS)
-        .mapToObj(
-            panel -> new PanelGrid.Panel(
-                "panel " + panel, null,
-                new CurvePlot().band("band", x, new double[x.length], x, Theme.PALE_BLUE).line("line", x, x, Theme.LINE, Theme.BLUE)
-                    .finish(NiceScale.counting(0, x.length, 4), 4)))
-        .toList();
-    new Figure("", "", 400, 400, List.of(new PanelGrid(panels, 4, WARM_UP_PANELS / 4, new Legend(List.of()), "x", "y"))).encode(format);
-  }
-
-  /** Draws those figures of a fit that need not wait for the comparison with the recording. */
-  public static void drawBeforeComparison(TestResults results, Path directory, Format format) {
-    drawTestAndCurve(results, directory, format, name -> !name.equals(TestFigures.PSTH));
-  }
-
-  /** Draws the other figures of the test of a fit, which show the held-out trials. Returns that of typical neurons. */
-  public static Path drawAfterComparison(TestResults results, Path directory, Format format) {
-    Path typical = TypicalNeuronsFigure.write(results, directory, format);
-    TestFigures.write(results, directory, format, null, TestFigures.PSTH::equals);
-    return typical;
-  }
-
-  /** The state of a file with test results; empty if it is a copy under another name or outside of a data directory. */
-  public static Optional<StoredResult> lastTest(Path directory, Path results) {
-    boolean own = results.endsWith(TestResultsFile.NAME) && Files.exists(directory.resolve(ConfigLoader.FILE_NAME));
-    return own ? StoredResults.in(directory).test() : Optional.empty();
   }
 
   /**
@@ -78,26 +48,71 @@ public final class DirectoryFigures implements Figures {
    */
   public static List<Path> draw(Path directory, Path results, Format format, int @Nullable [] neurons) {
     FigureFiles.check(format).reading(List.of(results)).require(directory, ResultFiles.TEST_FIGURES, ResultFiles.OTHER_FIGURES);
-    List<Path> files = new ArrayList<>();
     boolean stale = lastTest(directory, results).filter(test -> test.state() == StoredResult.State.STALE).isPresent();
     TestResults tested = Files.exists(results) && !stale ? TestResultsFile.read(results) : null;
+    List<Attachment> files = new ArrayList<>();
     if (tested != null) {
-      files.addAll(TestFigures.write(tested, directory, format, neurons));
+      TestFigures figures = new TestFigures(tested, neurons);
+      files.addAll(figures.all(directory));
       if (tested.recordedRates() && neurons == null) {
-        files.add(TypicalNeuronsFigure.write(tested, directory, format));
+        files.add(Attachment.figure(() -> figures.typicalNeurons(ComparedRates.heldOut(directory, tested).orElse(null))));
       }
     }
-    List<LoopSummary> curve = LearningCurveFile.read(directory);
-    if (!curve.isEmpty()) {
-      files.addAll(
-          tested == null
-              ? LearningCurveFigure.write(curve, directory, format)
-              : LearningCurveFigure.write(curve, tested, directory, format));
-    }
+    files.addAll(learningCurve(directory, tested));
     List<ResourceFile.Row> resources = ResourceFile.read(directory);
     if (!resources.isEmpty()) {
-      files.addAll(ResourcesFigure.write(resources, directory, format));
+      files.add(Attachment.figure(() -> ResourcesFigure.of(resources)));
     }
-    return files;
+    return FigureFiles.write(files, directory, format);
+  }
+
+  /** The state of a file with test results; empty if it is a copy under another name or outside of a data directory. */
+  public static Optional<StoredResult> lastTest(Path directory, Path results) {
+    boolean own = results.endsWith(TestResultsFile.NAME) && Files.exists(directory.resolve(ConfigLoader.FILE_NAME));
+    return own ? StoredResults.in(directory).test() : Optional.empty();
+  }
+
+  /** The learning curve, unless there is no loop yet. {@code tested}: names the conditions. */
+  private static List<Attachment> learningCurve(Path directory, @Nullable TestResults tested) {
+    List<LoopSummary> curve = LearningCurveFile.read(directory);
+    List<String> names = Optional.ofNullable(tested).flatMap(test -> test.overview().recorded()).filter(_ -> !curve.isEmpty())
+        .map(trials -> ExperimentDirectory.local(directory, ConfigLoader.inspect(directory)).files().ofTrainedTasks(trials.conditions()))
+        .orElse(List.of());
+    return curve.isEmpty() ? List.of() : List.of(Attachment.figure(() -> LearningCurveFigure.of(curve, names)));
+  }
+
+  /** Draws a figure and discards it. The first one of a process takes long, because fonts and libraries are loaded. */
+  public static void warmUp(Format format) {
+    double[] x = Vectors.of(WARM_UP_POINTS, point -> point);
+    Panel panel = Panel.around("panel", Axis.around("x", x), "y", List.of(Series.line("line", Colours.BLUE, x, x).withErrors(x)));
+    format.encode(Figure.of("", "", "", Grid.of(4, 90, List.of(), Collections.nCopies(WARM_UP_PANELS, panel))));
+  }
+
+  /** Draws the figures of a test that has just ended. */
+  public static List<Path> drawTest(TestResults results, Path directory, Format format) {
+    return FigureFiles.write(new TestFigures(results, null).all(directory), directory, format);
+  }
+
+  /** Draws the learning curve as well. */
+  public static List<Path> drawTestAndCurve(TestResults results, Path directory, Format format) {
+    List<Attachment> files = new ArrayList<>(learningCurve(directory, results));
+    files.addAll(new TestFigures(results, null).all(directory));
+    return FigureFiles.write(files, directory, format);
+  }
+
+  /** Draws those figures of a fit that need not wait for the comparison with the recording. */
+  public static void drawBeforeComparison(TestResults results, Path directory, Format format) {
+    List<Attachment> files = new ArrayList<>(learningCurve(directory, results));
+    files.addAll(new TestFigures(results, null).withoutPsths());
+    FigureFiles.write(files, directory, format);
+  }
+
+  /** Draws the other figures of the test of a fit, which show the held-out trials. Returns that of typical neurons. */
+  public static Path drawAfterComparison(TestResults results, Path directory, Format format) {
+    TestFigures figures = new TestFigures(results, null);
+    ComparedRates heldOut = ComparedRates.heldOut(directory, results).orElse(null);
+    List<Attachment> files = new ArrayList<>(List.of(Attachment.figure(() -> figures.typicalNeurons(heldOut))));
+    files.addAll(figures.psths(heldOut));
+    return FigureFiles.write(files, directory, format).getFirst();
   }
 }

@@ -3,6 +3,7 @@ package io.entrain.plot;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2DFontTextDrawer;
 import io.entrain.config.expression.ValueText;
+import io.entrain.result.Figure;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -67,7 +68,16 @@ public enum Format {
     return ValueText.choice("format", name, values());
   }
 
-  Encoder encoder() {
+  /** The contents of the files of a figure: one for all pages, or one for each page. */
+  List<byte[]> encode(Figure figure) {
+    try {
+      return encoder().encode(new Pages(figure));
+    } catch (IOException e) {
+      throw new FigureException("figure \"" + figure.title() + "\" cannot be drawn as " + this + ": " + e.getMessage(), e);
+    }
+  }
+
+  private Encoder encoder() {
     return switch (this) {
       case PDF -> new PdfEncoder();
       case SVG -> new SvgEncoder();
@@ -77,19 +87,18 @@ public enum Format {
 
   /** Encodes a figure. The same figure always gives the same bytes: no dates, no random identifiers. */
   sealed interface Encoder {
-    /** The contents of the files: one for all pages, or one per page. */
-    List<byte[]> encode(Figure figure) throws IOException;
+    List<byte[]> encode(Pages pages) throws IOException;
   }
 
   /** Writes one file per page. */
   private sealed interface PageEncoder extends Encoder {
-    byte[] encode(Figure figure, Figure.Page page) throws IOException;
+    byte[] encode(Pages pages, int page) throws IOException;
 
     @Override
-    default List<byte[]> encode(Figure figure) throws IOException {
+    default List<byte[]> encode(Pages pages) throws IOException {
       List<byte[]> files = new ArrayList<>();
-      for (Figure.Page page : figure.pages()) {
-        files.add(encode(figure, page));
+      for (int page = 0; page < pages.count(); page++) {
+        files.add(encode(pages, page));
       }
       return files;
     }
@@ -98,7 +107,7 @@ public enum Format {
   /** Writes one PDF with all pages, as vector graphics, with the characters used embedded as a font. */
   private static final class PdfEncoder implements Encoder {
     @Override
-    public List<byte[]> encode(Figure figure) throws IOException {
+    public List<byte[]> encode(Pages pages) throws IOException {
       try (PDDocument document = new PDDocument();
           var fontFile = Typeface.open();
           TrueTypeFont glyphs = new TTFParser().parse(new RandomAccessReadBuffer(fontFile));
@@ -106,25 +115,24 @@ public enum Format {
         glyphs.setEnableGsub(false); // labels are measured without ligatures, and looking for them compiles a pattern for every word
         PDFont font = PDType0Font.load(document, glyphs, true);
         text.registerFont(Typeface.NAME, font);
-        for (Figure.Page page : figure.pages()) {
-          document.addPage(page(document, figure, page, text));
+        for (int page = 0; page < pages.count(); page++) {
+          document.addPage(page(document, pages, page, text));
         }
-        describe(document, figure);
+        describe(document, pages);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         document.save(bytes);
         return List.of(bytes.toByteArray());
       }
     }
 
-    private static PDPage page(PDDocument document, Figure figure, Figure.Page drawing, PdfBoxGraphics2DFontTextDrawer text)
+    private static PDPage page(PDDocument document, Pages pages, int index, PdfBoxGraphics2DFontTextDrawer text)
         throws IOException {
-      float width = (float) figure.widthPt();
-      float height = (float) figure.heightPt();
+      float width = (float) pages.widthPt();
+      float height = (float) pages.heightPt();
       PdfBoxGraphics2D canvas = new PdfBoxGraphics2D(document, width, height);
       canvas.setFontTextDrawer(text);
       canvas.setImageEncoder(new PdfImageEncoder());
-      canvas.addRenderingHints(Theme.HINTS);
-      drawing.draw(canvas, figure.area());
+      pages.draw(index, canvas);
       canvas.dispose();
       PDPage page = new PDPage(new PDRectangle(width, height));
       try (PDPageContentStream content = new PDPageContentStream(document, page)) {
@@ -133,9 +141,9 @@ public enum Format {
       return page;
     }
 
-    private static void describe(PDDocument document, Figure figure) {
-      document.getDocumentInformation().setTitle(figure.title());
-      document.getDocumentInformation().setSubject(figure.description());
+    private static void describe(PDDocument document, Pages pages) {
+      document.getDocumentInformation().setTitle(pages.figure().title());
+      document.getDocumentInformation().setSubject(pages.figure().description());
       document.getDocumentInformation().setCreator(CREATOR);
       document.setDocumentId(0L);
     }
@@ -149,14 +157,14 @@ public enum Format {
     private static final String NATIVE_METADATA = "javax_imageio_png_1.0";
 
     @Override
-    public byte[] encode(Figure figure, Figure.Page page) throws IOException {
-      BufferedImage image = paint(figure, page);
+    public byte[] encode(Pages pages, int page) throws IOException {
+      BufferedImage image = paint(pages, page);
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();
       try (ImageOutputStream output = new MemoryCacheImageOutputStream(bytes)) {
         writer.setOutput(output);
         IIOMetadata metadata = writer.getDefaultImageMetadata(ImageTypeSpecifier.createFromRenderedImage(image), null);
-        metadata.mergeTree(NATIVE_METADATA, properties(figure));
+        metadata.mergeTree(NATIVE_METADATA, properties(pages));
         writer.write(new IIOImage(image, null, metadata));
       } finally {
         writer.dispose();
@@ -164,32 +172,31 @@ public enum Format {
       return bytes.toByteArray();
     }
 
-    private static BufferedImage paint(Figure figure, Figure.Page page) {
-      int width = (int) Math.ceil(figure.widthPt() * SCALE);
-      int height = (int) Math.ceil(figure.heightPt() * SCALE);
+    private static BufferedImage paint(Pages pages, int page) {
+      int width = (int) Math.ceil(pages.widthPt() * SCALE);
+      int height = (int) Math.ceil(pages.heightPt() * SCALE);
       BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
       Graphics2D canvas = image.createGraphics();
       try {
-        canvas.addRenderingHints(Theme.HINTS);
         canvas.setColor(Color.WHITE);
         canvas.fillRect(0, 0, width, height);
         canvas.scale(SCALE, SCALE);
-        page.draw(canvas, figure.area());
+        pages.draw(page, canvas);
       } finally {
         canvas.dispose();
       }
       return image;
     }
 
-    private static IIOMetadataNode properties(Figure figure) {
+    private static IIOMetadataNode properties(Pages pages) {
       String dotsPerMetre = Long.toString(Math.round(DOTS_PER_INCH / METRES_PER_INCH));
       IIOMetadataNode resolution = new IIOMetadataNode("pHYs");
       resolution.setAttribute("pixelsPerUnitXAxis", dotsPerMetre);
       resolution.setAttribute("pixelsPerUnitYAxis", dotsPerMetre);
       resolution.setAttribute("unitSpecifier", "meter");
       IIOMetadataNode text = new IIOMetadataNode("tEXt");
-      text.appendChild(entry("Title", figure.title()));
-      text.appendChild(entry("Description", figure.description()));
+      text.appendChild(entry("Title", pages.figure().title()));
+      text.appendChild(entry("Description", pages.figure().description()));
       IIOMetadataNode root = new IIOMetadataNode(NATIVE_METADATA);
       root.appendChild(resolution);
       root.appendChild(text);
@@ -209,17 +216,16 @@ public enum Format {
     private static final String NAMESPACE = "http://www.w3.org/2000/svg";
 
     @Override
-    public byte[] encode(Figure figure, Figure.Page page) throws IOException {
+    public byte[] encode(Pages pages, int page) throws IOException {
       Document document = emptyDocument();
       SVGGeneratorContext context = SVGGeneratorContext.createDefault(document);
       context.setComment(null);
       context.setGenericImageHandler(new SimpleImageHandler(new EmbeddedImages()));
       SVGGraphics2D canvas = new SVGGraphics2D(context, true);
-      canvas.addRenderingHints(Theme.HINTS);
-      page.draw(canvas, figure.area());
+      pages.draw(page, canvas);
       Element root = canvas.getRoot();
-      setSize(root, figure);
-      describe(root, figure);
+      setSize(root, pages);
+      describe(root, pages);
       return serialize(root);
     }
 
@@ -255,17 +261,17 @@ public enum Format {
       }
     }
 
-    private static void setSize(Element root, Figure figure) {
-      root.setAttribute("width", figure.widthPt() + "pt");
-      root.setAttribute("height", figure.heightPt() + "pt");
-      root.setAttribute("viewBox", "0 0 " + figure.widthPt() + " " + figure.heightPt());
+    private static void setSize(Element root, Pages pages) {
+      root.setAttribute("width", pages.widthPt() + "pt");
+      root.setAttribute("height", pages.heightPt() + "pt");
+      root.setAttribute("viewBox", "0 0 " + pages.widthPt() + " " + pages.heightPt());
     }
 
-    private static void describe(Element root, Figure figure) {
+    private static void describe(Element root, Pages pages) {
       Element title = root.getOwnerDocument().createElementNS(NAMESPACE, "title");
-      title.setTextContent(figure.title());
+      title.setTextContent(pages.figure().title());
       Element description = root.getOwnerDocument().createElementNS(NAMESPACE, "desc");
-      description.setTextContent(figure.description());
+      description.setTextContent(pages.figure().description());
       root.insertBefore(description, root.getFirstChild());
       root.insertBefore(title, description);
     }

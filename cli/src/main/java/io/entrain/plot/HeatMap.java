@@ -1,12 +1,15 @@
 package io.entrain.plot;
 
+import io.entrain.result.Panel;
+import io.entrain.result.Series;
 import java.awt.Color;
+import java.awt.Graphics2D;
+import java.awt.geom.AffineTransform;
+import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.renderer.xy.XYLineAndShapeRenderer;
 
 /** Tables of numbers as colours, from pale to dark, which also differ in grey and for colour-blind readers. */
 final class HeatMap {
@@ -19,23 +22,23 @@ final class HeatMap {
 
   private HeatMap() {}
 
-  /**
-   * A panel filled with the cells of a table; the first row is at the top.
-   *
-   * @param values from 0 to 1, [row][column]; NaN stays white
-   */
-  static PanelGrid.Panel panel(String title, double[][] values, NiceScale x, NiceScale y) {
-    XYPlot plot = Theme.withAxes(Theme.plot(), x, y);
-    plot.getRangeAxis().setInverted(true);
-    // A plot draws marks only if it has a renderer.
-    plot.setRenderer(new XYLineAndShapeRenderer());
-    return new PanelGrid.Panel(title, null, plot, image(values), 1);
+  /** Fills the axes of a panel with its heat map, if it has one. */
+  static void draw(Panel panel, Graphics2D canvas, Rectangle2D axes) {
+    panel.series().stream().filter(series -> series.kind() == Series.Kind.HEAT_MAP).forEach(series -> draw(series.cells(), canvas, axes));
+  }
+
+  /** {@code cells}: from 0 to 1, as [row][column] from the top left. NaN stays white. */
+  static void draw(double[][] cells, Graphics2D canvas, Rectangle2D area) {
+    BufferedImage image = image(cells);
+    AffineTransform place = AffineTransform.getTranslateInstance(area.getX(), area.getY());
+    place.scale(area.getWidth() / image.getWidth(), area.getHeight() / image.getHeight());
+    canvas.drawImage(image, place, null);
   }
 
   private static BufferedImage image(double[][] values) {
     int columns = values[0].length;
     int cellWidth = Math.ceilDiv(LEAST_PIXELS, columns);
-    int cellHeight = Math.ceilDiv(LEAST_PIXELS, values.length);
+    int cellHeight = values.length == 1 ? 1 : Math.ceilDiv(LEAST_PIXELS, values.length);
     BufferedImage image = new BufferedImage(columns * cellWidth, values.length * cellHeight, BufferedImage.TYPE_INT_RGB);
     int[] line = new int[image.getWidth()];
     for (int row = 0; row < values.length; row++) {
@@ -52,18 +55,10 @@ final class HeatMap {
   /** The colour of a value from 0 to 1; higher values have that of 1. */
   static Color colour(double value) {
     if (Double.isNaN(value)) {
-      return Theme.WHITE;
+      return Color.WHITE;
     }
     double position = Math.clamp(value, 0, 1) * (COLOURS.size() - 1);
     int below = Math.min((int) position, COLOURS.size() - 2);
-    double part = position - below;
-    Color from = COLOURS.get(below);
-    Color to = COLOURS.get(below + 1);
-    return new Color(
-        mixed(from.getRed(), to.getRed(), part), mixed(from.getGreen(), to.getGreen(), part), mixed(from.getBlue(), to.getBlue(), part));
-  }
-
-  private static int mixed(int from, int to, double part) {
-    return (int) Math.round(from + part * (to - from));
+    return Theme.mixed(COLOURS.get(below), COLOURS.get(below + 1), position - below);
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.plot;
 
+import java.awt.Color;
 import java.awt.Font;
 import java.awt.Graphics2D;
 import java.awt.geom.AffineTransform;
@@ -15,6 +16,11 @@ record Label(String text, Font font) {
   Label {
     text = text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", " ").codePoints().map(character -> font.canDisplay(character) ? character : BOX)
         .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
+  }
+
+  /** A text in the font of axis labels, shortened to this width. */
+  static Label within(String text, double width, Graphics2D canvas) {
+    return new Label(text, Typeface.size(Theme.LABEL_FONT)).within(width, canvas);
   }
 
   double width(Graphics2D canvas) {
@@ -55,8 +61,11 @@ record Label(String text, Font font) {
 
   /** Draws the text from {@code left} to the right, vertically centred on {@code middle}. */
   void drawFrom(Graphics2D canvas, double left, double middle) {
+    if (text.isEmpty()) {
+      return;
+    }
     canvas.setFont(font);
-    canvas.setPaint(Theme.BLACK);
+    canvas.setPaint(Color.BLACK);
     canvas.drawString(text, (float) left, (float) (middle + halfHeight(canvas)));
   }
 

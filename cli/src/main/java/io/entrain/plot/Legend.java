@@ -1,132 +1,107 @@
 package io.entrain.plot;
 
+import io.entrain.linalg.Vectors;
+import io.entrain.result.Panel;
+import io.entrain.result.Series;
+import io.entrain.result.Series.Kind;
 import java.awt.Color;
-import java.awt.Font;
 import java.awt.Graphics2D;
-import java.awt.Stroke;
+import java.awt.geom.Ellipse2D;
 import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A legend: samples and labels, side by side in centred lines. */
-record Legend(List<Entry> entries) {
+final class Legend {
+
+  private static final double SAMPLE_WIDTH = 14;
+  private static final double POINT_WIDTH = 2.8;
   private static final double SAMPLE_GAP = 3;
   private static final double ENTRY_GAP = 11;
   private static final double LINE_HEIGHT = 10;
   private static final double BAND_HEIGHT = 5;
+  private static final int HEAT_STEPS = 40;
 
-  Legend {
-    entries = List.copyOf(entries);
+  private final Graphics2D canvas;
+  private final double width;
+  private final List<List<Entry>> lines = new ArrayList<>();
+
+  /** {@code sample}: null for a remark. */
+  private record Entry(Label label, @Nullable Series sample) {
+
+    double sampleWidth() {
+      return sample == null ? 0 : sample.kind() == Kind.POINTS ? POINT_WIDTH : (sample.kind() == Kind.HEAT_MAP ? 2 : 1) * SAMPLE_WIDTH;
+    }
+
+    double labelStart() {
+      return sample == null ? 0 : sampleWidth() + SAMPLE_GAP;
+    }
   }
 
-  double height(Graphics2D canvas, double width) {
-    return LINE_HEIGHT * lines(canvas, width).size();
+  /** The remarks, and each label of a series in these panels once. */
+  Legend(List<String> remarks, List<Panel> panels, Graphics2D canvas, double width) {
+    this.canvas = canvas;
+    this.width = width;
+    Map<String, Series> samples = new LinkedHashMap<>();
+    panels.forEach(panel -> panel.series().forEach(series -> samples.putIfAbsent(series.label(), series)));
+    samples.remove("");
+    remarks.forEach(remark -> add(remark, null));
+    samples.forEach(this::add);
   }
 
-  /** Draws the legend at the top of the area. */
-  void draw(Graphics2D canvas, Rectangle2D area) {
-    double middle = area.getY() + LINE_HEIGHT / 2;
-    for (List<Entry> line : lines(canvas, area.getWidth())) {
-      double x = area.getCenterX() - Math.min(width(canvas, line), area.getWidth()) / 2;
+  private void add(String label, @Nullable Series sample) {
+    Entry entry = new Entry(new Label(label, Typeface.size(Theme.LABEL_FONT)), sample);
+    if (lines.isEmpty() || width(lines.getLast()) + ENTRY_GAP + width(entry) > width) {
+      lines.add(new ArrayList<>());
+    }
+    lines.getLast().add(entry);
+  }
+
+  double height() {
+    return LINE_HEIGHT * lines.size();
+  }
+
+  void draw(double left, double top) {
+    double middle = top + LINE_HEIGHT / 2;
+    for (List<Entry> line : lines) {
+      double x = left + Math.max(0, width - width(line)) / 2;
       for (Entry entry : line) {
-        drawEntry(canvas, entry, x, middle, area.getMaxX());
-        x += width(canvas, entry) + ENTRY_GAP;
+        if (entry.sample != null) {
+          drawSample(entry.sample, new Rectangle2D.Double(x, middle - BAND_HEIGHT / 2, entry.sampleWidth(), BAND_HEIGHT));
+        }
+        double start = x + entry.labelStart();
+        entry.label.within(left + width - start, canvas).drawFrom(canvas, start, middle);
+        x += width(entry) + ENTRY_GAP;
       }
       middle += LINE_HEIGHT;
     }
   }
 
-  private static void drawEntry(Graphics2D canvas, Entry entry, double x, double middle, double right) {
-    double width = entry.sampleWidth() / Math.max(1, entry.fill().size());
-    for (int i = 0; i < entry.fill().size(); i++) {
-      canvas.setPaint(entry.fill().get(i));
-      canvas.fill(new Rectangle2D.Double(x + i * width, middle - BAND_HEIGHT / 2, entry.sampleWidth() - i * width, BAND_HEIGHT));
+  private void drawSample(Series series, Rectangle2D area) {
+    if (series.lower().length > 0 || series.kind() == Kind.SPAN) {
+      canvas.setPaint(Theme.fill(series));
+      canvas.fill(area);
     }
-    if (entry.line() != null) {
-      canvas.setPaint(entry.colour());
-      canvas.setStroke(entry.line());
-      canvas.draw(new Line2D.Double(x, middle, x + entry.sampleWidth(), middle));
+    canvas.setPaint(Color.decode(series.colour()));
+    canvas.setStroke(Theme.stroke(series));
+    switch (series.kind()) {
+      case LINE, DASHED_LINE, LINE_WITH_POINTS, MARKS ->
+        canvas.draw(new Line2D.Double(area.getX(), area.getCenterY(), area.getMaxX(), area.getCenterY()));
+      case POINTS -> canvas.fill(new Ellipse2D.Double(area.getX(), area.getCenterY() - POINT_WIDTH / 2, POINT_WIDTH, POINT_WIDTH));
+      case HEAT_MAP -> HeatMap.draw(new double[][] {Vectors.of(HEAT_STEPS, step -> step / (HEAT_STEPS - 1.0))}, canvas, area);
+      case BAND, SPAN -> {}
     }
-    double left = x + entry.labelStart();
-    new Label(entry.label(), font()).within(right - left, canvas).drawFrom(canvas, left, middle);
   }
 
-  private List<List<Entry>> lines(Graphics2D canvas, double width) {
-    List<List<Entry>> lines = new ArrayList<>();
-    List<Entry> line = new ArrayList<>();
-    for (Entry entry : entries) {
-      List<Entry> longer = new ArrayList<>(line);
-      longer.add(entry);
-      if (!line.isEmpty() && width(canvas, longer) > width) {
-        lines.add(line);
-        longer = new ArrayList<>(List.of(entry));
-      }
-      line = longer;
-    }
-    if (!line.isEmpty()) {
-      lines.add(line);
-    }
-    return lines;
+  private double width(List<Entry> line) {
+    return line.stream().mapToDouble(this::width).sum() + ENTRY_GAP * (line.size() - 1);
   }
 
-  private static double width(Graphics2D canvas, List<Entry> line) {
-    return line.stream().mapToDouble(entry -> width(canvas, entry)).sum() + ENTRY_GAP * (line.size() - 1);
-  }
-
-  private static double width(Graphics2D canvas, Entry entry) {
-    return entry.labelStart() + new Label(entry.label(), font()).width(canvas);
-  }
-
-  private static Font font() {
-    return Typeface.size(Theme.LABEL_FONT);
-  }
-
-  /**
-   * One entry of a legend.
-   *
-   * @param line stroke of the line; null: no line
-   * @param fill colours of the band around the line, from left to right; empty: no band
-   * @param sampleWidth width of line and band; 0 for a text alone
-   */
-  record Entry(String label, @Nullable Stroke line, Color colour, List<Color> fill, double sampleWidth) {
-    private static final double SAMPLE_WIDTH = 14;
-    /** With round ends, so short a line is a dot. */
-    private static final double DOT_WIDTH = 0.1;
-    private static final double LEAST_WIDTH = 1.5;
-    private static final int COLOURS = 40;
-
-    static Entry line(String label, Stroke line, Color colour) {
-      return new Entry(label, line, colour, List.of(), SAMPLE_WIDTH);
-    }
-
-    static Entry dots(String label, Color colour) {
-      return new Entry(label, Theme.DOT, colour, List.of(), DOT_WIDTH);
-    }
-
-    static Entry band(String label, Color band) {
-      return new Entry(label, null, band, List.of(band), SAMPLE_WIDTH);
-    }
-
-    static Entry lineInBand(String label, Stroke line, Color colour, Color band) {
-      return new Entry(label, line, colour, List.of(band), SAMPLE_WIDTH);
-    }
-
-    /** The colours of heat maps, from 0 to 1. */
-    static Entry scale(String label) {
-      List<Color> colours = IntStream.range(0, COLOURS).mapToObj(i -> HeatMap.colour(i / (COLOURS - 1.0))).toList();
-      return new Entry(label, null, Theme.BLACK, colours, 2 * SAMPLE_WIDTH);
-    }
-
-    /** A text without sample, such as the condition that the figure shows. */
-    static Entry text(String label) {
-      return new Entry(label, null, Theme.BLACK, List.of(), 0);
-    }
-
-    double labelStart() {
-      return sampleWidth == 0 ? 0 : Math.max(LEAST_WIDTH, sampleWidth) + SAMPLE_GAP;
-    }
+  private double width(Entry entry) {
+    return entry.labelStart() + entry.label.width(canvas);
   }
 }

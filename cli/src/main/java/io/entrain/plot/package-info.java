@@ -1,4 +1,4 @@
-/** Internal. Figures of the learning curve and of test trials, as PDF, SVG or PNG with a CSV file beside each. */
+/** Internal. Draws figures, which are data, as PDF, SVG or PNG. */
 @NullMarked
 package io.entrain.plot;
 

@@ -6,9 +6,13 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.metrics.GroupWeights;
 import io.entrain.metrics.NetworkOverview;
 import io.entrain.metrics.PopulationRates;
+import io.entrain.metrics.SyntheticResults;
 import io.entrain.metrics.TestResults;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SmoothingKernel;
+import io.entrain.result.Axis;
+import io.entrain.result.Panel;
+import io.entrain.result.Series;
 import io.entrain.table.TrialTables;
 import java.awt.Graphics2D;
 import java.awt.Rectangle;
@@ -22,9 +26,7 @@ import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.jfree.chart.plot.ValueMarker;
 import org.jfree.chart.plot.XYPlot;
-import org.jfree.chart.ui.Layer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,28 +68,28 @@ final class NetworkFiguresIT {
 
   @Test
   void shouldStateTheConditionAndTheEventAtTimeZero() throws IOException {
-    TestFigures.write(results(2, 1), directory, Format.PDF, null);
+    FigureFilesTest.write(results(2, 1), directory, Format.PDF, null);
     assertThat(text("test-psth-task2")).contains("side = right", "time from tone (s)");
     assertThat(text("test-population")).contains("model, side = left", "model, side = right");
   }
 
   @Test
   void shouldDrawTheChosenNeuronsAndListAllTestedOnes() throws IOException {
-    TestFigures.write(results(5, 1), directory, Format.PDF, null);
+    FigureFilesTest.write(results(5, 1), directory, Format.PDF, null);
     assertThat(text("test-raster-task1")).contains("neuron 1", "neuron 2").doesNotContain("neuron 3");
     assertThat(directory.resolve("test-psth-task1.csv")).content().contains("\n5,").contains("model_smooth_hz");
   }
 
   @Test
   void shouldDrawManyAreasWithLongNames() {
-    assertThat(TestFigures.write(results(AREAS * 2, AREAS), directory, Format.PNG, null))
+    assertThat(FigureFilesTest.write(results(AREAS * 2, AREAS), directory, Format.PNG, null))
         .contains(directory.resolve("test-weights.png"), directory.resolve("test-fit.png"));
   }
 
   @ParameterizedTest
   @EnumSource(Format.class)
   void shouldDrawHeatMapsInAllFormats(Format format) {
-    TestFigures.write(results(5, 2), directory, format, null);
+    FigureFilesTest.write(results(5, 2), directory, format, null);
     assertThat(directory.resolve("test-population." + format.extension())).isNotEmptyFile();
   }
 
@@ -100,8 +102,8 @@ final class NetworkFiguresIT {
 
   @Test
   void shouldDrawMarksOnHeatMaps() {
-    XYPlot plot = HeatMap.panel("", new double[][] {{0}}, NiceScale.exactly(0, 1, 4), NiceScale.names(1)).plot();
-    plot.addDomainMarker(new ValueMarker(0.5, Theme.BLACK, Theme.LINE), Layer.BACKGROUND);
+    List<Series> series = List.of(Series.heatMap("", new double[][] {{0}}), Series.marks("", 0.5));
+    XYPlot plot = Plots.of(new Panel("", Axis.of("", 0, 1), Axis.rows("", 1), series), 4);
     BufferedImage image = new BufferedImage(101, 101, BufferedImage.TYPE_INT_ARGB);
     Graphics2D canvas = image.createGraphics();
     plot.draw(canvas, new Rectangle(101, 101), null, null, null);

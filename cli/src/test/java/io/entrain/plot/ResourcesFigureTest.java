@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.resources.ResourceFile;
 import io.entrain.resources.ResourceSample;
+import io.entrain.result.Figure;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,6 @@ final class ResourcesFigureTest {
   private static int panels(OptionalDouble watts, List<ResourceSample.Gpu> gpus) {
     ResourceSample sample = new ResourceSample(1.5, 2, 4, GIB, 2 * GIB, 8 * GIB, watts, gpus);
     Figure figure = ResourcesFigure.of(List.of(new ResourceFile.Row(10, sample), new ResourceFile.Row(20, sample)));
-    return ((PanelGrid) figure.pages().getFirst()).panels().size();
+    return figure.pages().getFirst().getFirst().panels().size();
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.plot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.result.Colours;
 import java.awt.Color;
 import java.awt.color.ColorSpace;
 import java.util.Arrays;
@@ -21,11 +22,11 @@ final class ThemeTest {
   })
   void shouldGiveAreasColoursThatDifferForAllReaders(String sight, String rows) {
     double[] matrix = Arrays.stream(rows.split(" ", -1)).mapToDouble(Double::parseDouble).toArray();
-    for (int area = 0; area < Theme.AREA_COLOURS; area++) {
-      double[] seen = seen(Theme.areaColour(area), matrix);
-      assertThat(distance(seen, seen(Theme.BLACK, matrix))).as("%s, area %d and black", sight, area).isGreaterThan(CLEAR);
+    for (int area = 0; area < Colours.GROUPS.size(); area++) {
+      double[] seen = seen(Color.decode(Colours.group(area)), matrix);
+      assertThat(distance(seen, seen(Color.BLACK, matrix))).as("%s, area %d and black", sight, area).isGreaterThan(CLEAR);
       for (int other = 0; other < area; other++) {
-        assertThat(distance(seen, seen(Theme.areaColour(other), matrix))).as("%s, areas %d and %d", sight, area, other)
+        assertThat(distance(seen, seen(Color.decode(Colours.group(other)), matrix))).as("%s, areas %d and %d", sight, area, other)
             .isGreaterThan(CLEAR);
       }
     }

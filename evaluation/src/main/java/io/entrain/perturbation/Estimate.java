@@ -26,11 +26,11 @@ public record Estimate(double mean, double error) {
     return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
   }
 
-  static double[] means(Collection<Estimate> estimates) {
+  public static double[] means(Collection<Estimate> estimates) {
     return estimates.stream().mapToDouble(Estimate::mean).toArray();
   }
 
-  static double[] errors(Collection<Estimate> estimates) {
+  public static double[] errors(Collection<Estimate> estimates) {
     return estimates.stream().mapToDouble(Estimate::error).toArray();
   }
 

@@ -4,13 +4,15 @@ import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.WeightSimilarity;
+import io.entrain.figure.AnalysisFigures;
 import io.entrain.job.AnalyseJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.Warning;
 import io.entrain.linalg.Quantiles;
-import io.entrain.plot.AgreementFigure;
-import io.entrain.plot.AnalysisFigure;
+import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
+import io.entrain.result.Attachment;
+import io.entrain.table.AnalysisTables;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -37,7 +39,7 @@ public final class AnalyseOutput extends JobConsole {
     print(network.directory(), network.analysis());
     screen.result(json(fields(network), network.doubt().stream().toList()));
     endStep();
-    printFiles(AnalysisFigure.write(network.analysis(), network.directory(), format));
+    printFiles(FigureFiles.write(AnalysisFigures.of(network.analysis(), network.recorded()), network.directory(), format));
   }
 
   /** Prints how far the networks agree, if there are several. */
@@ -55,7 +57,10 @@ public final class AnalyseOutput extends JobConsole {
     }
     table.lines().forEach(screen::line);
     List<NetworkAnalysis> analyses = result.networks().stream().map(AnalyseJob.Network::analysis).toList();
-    printFiles(AgreementFigure.write(analyses, names, result.agreement(), result.networks().getFirst().directory(), format));
+    List<Attachment> files = List.of(
+        Attachment.figure(() -> AnalysisFigures.agreement(analyses, names)),
+        Attachment.table("agreement", () -> AnalysisTables.agreement(result.agreement(), names)));
+    printFiles(FigureFiles.write(files, result.networks().getFirst().directory(), format));
   }
 
   /** The result as JSON. Numbers that each neuron has are medians over neurons. */

@@ -10,13 +10,14 @@ import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.figure.ComparisonFigures;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CompareRatesJob;
 import io.entrain.linalg.Quantiles;
 import io.entrain.metrics.InputBalance;
-import io.entrain.plot.ComparisonFigure;
+import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class CompareOutput {
   }
 
   public static void draw(CompareJob.Result result, Format format, JobConsole console) {
-    List<Path> figures = console.during("drawing figures", () -> ComparisonFigure.write(result.results(), result.folder(), format));
+    List<Path> figures = console.during("drawing figures", () -> FigureFiles.write(ComparisonFigures.of(result.results()), result.folder(), format));
     Stream.concat(figures.stream(), result.files().stream()).forEach(file -> console.screen.detail("wrote " + file));
   }
 

@@ -3,12 +3,14 @@ package io.entrain.cli.output;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.sweep.SweepJob;
+import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
-import io.entrain.plot.SweepFigure;
+import io.entrain.result.Attachment;
 import io.entrain.sweep.Combination;
 import io.entrain.sweep.KindSummary;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.NetworkResult.State;
+import io.entrain.sweep.SweepFigure;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,7 +90,7 @@ public final class SweepOutput extends JobConsole {
     results.forEach(result -> screen.result(json(fields(result), sweep.warnings())));
     printTables(results, sweep.folder());
     printFiles(sweep.files());
-    printFiles(SweepFigure.write(KindSummary.of(results), sweep.folder(), format));
+    printFiles(FigureFiles.write(Attachment.figures(SweepFigure.of(KindSummary.of(results))), sweep.folder(), format));
     if (exitCode(sweep) == ExitCode.INTERRUPTED && !screen.isInBackground()) {
       screen.line("stopped; to continue, run the same command again");
     }

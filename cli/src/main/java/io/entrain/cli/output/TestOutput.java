@@ -7,8 +7,8 @@ import io.entrain.metrics.InputBalance;
 import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.TestCorrelations;
 import io.entrain.metrics.TestResults;
+import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
-import io.entrain.plot.TestFigures;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -34,7 +34,7 @@ public final class TestOutput extends JobConsole {
   }
 
   void draw(TestResults results, Path directory, Format format) {
-    printFiles(during("drawing figures", () -> TestFigures.write(results, directory, format, null)));
+    printFiles(during("drawing figures", () -> DirectoryFigures.drawTest(results, directory, format)));
   }
 
   public void print(TestJob.Result result) {

@@ -1,5 +1,6 @@
 package io.entrain.cli.output;
 
+import io.entrain.figure.PerturbationFigures;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
@@ -10,9 +11,11 @@ import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TimeJump;
+import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
-import io.entrain.plot.PerturbationFigure;
 import io.entrain.recording.RecordedTrials;
+import io.entrain.result.Attachment;
+import io.entrain.table.PerturbationTables;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import io.entrain.verdict.SessionEffect;
@@ -92,7 +95,11 @@ public final class VerdictOutput extends JobConsole {
     printFiles(effect.files());
     List<Path> files = new ArrayList<>(effect.files());
     if (figures != null) {
-      List<Path> drawn = during("drawing", () -> PerturbationFigure.write(results, directory, figures, effect.doubt().isPresent()));
+      PerturbationFigures shown = new PerturbationFigures(results, effect.recorded());
+      List<Attachment> all = new ArrayList<>(Attachment.figures(shown.stored()));
+      all.add(Attachment.figure(() -> shown.conditions(effect.doubt().isPresent())));
+      all.addAll(PerturbationTables.of(results, effect.recorded()));
+      List<Path> drawn = during("drawing", () -> FigureFiles.write(all, folderOf(effect.files().getFirst()), figures));
       files.addAll(drawn);
       screen.text("figure: " + drawn.getFirst());
       if (recovery.isDefined()) {
