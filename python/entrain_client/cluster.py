@@ -16,6 +16,7 @@ import numpy as np
 from . import arguments, command, http_download, http_upload, jobs, scan_request, transfer
 from .arguments import Time
 from .command import EntrainError
+from .document import document_of
 from .http_connection import Connection, NoNodeAnswersError
 from .options import CrossValidateOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
@@ -387,9 +388,10 @@ class Run:
         return Path(os.path.abspath(fetched.directory))
 
     def result(self) -> Record:
-        """Waits until a job has ended, and returns its main numbers, such as the ``score`` of a fit."""
+        """Waits until a job has ended, and returns its main numbers, such as the ``score`` of a fit, and its ``document``."""
         self.wait()
-        return self._cluster.request("GET", self._path + "/outcome")
+        result: Record = self._cluster.request("GET", self._path + "/outcome")
+        return Record(result, document=document_of(result))
 
     def prioritise(self, priority: int) -> Record:
         """Changes the priority of a queued run, and returns its state."""

@@ -1,15 +1,15 @@
 """Cross-validation: a fit for each fold of a recording."""
 
 import os
-from collections import Counter
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
-from . import alignment, arguments, command, display, scan_request, stored
+from . import alignment, arguments, command, scan_request, stored
 from .arguments import Time
 from .command import EntrainError
+from .document import document_of
 from .options import CrossValidateOptions, PerturbOptions
 from .record import Record, Records
 from .recordings import FittedNetwork
@@ -17,7 +17,6 @@ from .scan import Scan, run_scan
 from .signatures import Unpack, takes
 from .tables import Tables
 from .units import Neurons
-from .verdicts import percent, recovery_notes, span
 
 
 class FoldEffects(Tables):
@@ -29,42 +28,18 @@ class FoldEffects(Tables):
     ``recovery``: a table with the ``recovery`` of each fit and its standard ``error``; None unless all fits have one. ``agreement``: one
     with the ``correlation`` between the effects of two fits on single ``units``, as the mean over all pairs, and its ``lowest`` and
     ``highest`` value; None if too few units are left. Agreement never makes an effect supported. Loops leave out these two tables.
+    ``document``: the :class:`Document` with the answer.
     """
 
     recovery: Any = None
     agreement: Any = None
+    document: Any = None
 
     def __repr__(self) -> str:
-        return "\n".join([*display.text_table(self._means()), *map(display.wrapped, self._notes())])
+        return repr(self.document)
 
     def _repr_html_(self) -> str:
-        return display.table(self._means()) + display.paragraphs(*self._notes())
-
-    def _means(self) -> Dict[str, List[str]]:
-        """Perturbations that differ only in their times have the same name, so the fits of a group are found by their order."""
-        mean = self["mean"]
-        verdicts = [Counter(texts) for texts in np.array_split(self["folds"].verdict_text, len(mean.group))]
-        lows, highs = (np.array_split(self["folds"][end], len(mean.group)) for end in ("range_low_hz", "range_high_hz"))
-        return {
-            "perturbation": list(mean.perturbation),
-            "group": list(mean.group),
-            "change ± s.e. (Hz)": [f"{change:+.2f} ± {error:.2f}" for change, error in zip(mean.change_hz, mean.error_hz)],
-            "in the brain (Hz)": [span(low.min(), high.max()) for low, high in zip(lows, highs)],
-            "verdicts": ["; ".join(f"{count} of {sum(each.values())}: {text}" for text, count in each.items()) for each in verdicts],
-        }
-
-    def _notes(self) -> List[str]:
-        notes = []
-        if (recovery := self.recovery) is not None:
-            for name in dict.fromkeys(recovery.perturbation):
-                rows = recovery.perturbation == name
-                of_fits = ", ".join(map(percent, recovery.recovery[rows], recovery.error[rows]))
-                notes.append(f"recovery of each fit after {name}: {of_fits} %")
-        notes += recovery_notes(self.warnings)
-        if (agreement := self.agreement) is not None:
-            for name, units, correlation in zip(agreement.perturbation, agreement.units, agreement.correlation):
-                notes.append(f"agreement after {name}: r = {correlation:.2f} between two fits for {units} units, which supports no effect")
-        return notes
+        return str(self.document._repr_html_())
 
     def plot(self, ax: Any = None) -> Any:
         """Draws the effect and the verdict in each fit, and its recovery if there is one. Needs Matplotlib; returns its figure.
@@ -87,7 +62,8 @@ class CrossValidation:
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over all folds, weighted by their explainable variance,
     and its standard ``error``.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
-    Each of the ``warnings`` has a ``kind`` and a ``message``.
+    Each of the ``warnings`` has a ``kind`` and a ``message``. ``document``: the :class:`Document` with the answer; None if the
+    result was stored without one.
     """
 
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
@@ -101,6 +77,7 @@ class CrossValidation:
         self.ablation: Optional[Record] = result.get("ablation")
         self.stimulations = Records(result.get("stimulations", ()))
         self.warnings = list(result.warnings)
+        self.document = document_of(result)
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"]) -> "CrossValidation":  # noqa: A003
@@ -112,17 +89,12 @@ class CrossValidation:
         return cls(directory, stored.upgraded(Path(directory), "cross-validation.csv") or result)
 
     def __repr__(self) -> str:
-        network, baseline, denoised = (
-            f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.baseline, self.denoised_baseline))
-        if not np.isnan(self.denoised_baseline.mean):
-            baseline += f", denoised baseline {denoised}"
-        difference = display.difference(100 * self.denoised_difference.mean, 100 * self.denoised_difference.error)
-        return f"{difference}noise-corrected R² {network} (baseline {baseline}) in {len(set(self.scores.fold))} folds"
+        if self.document is not None:
+            return repr(self.document)
+        return f"noise-corrected R² {100 * self.explained.mean:.1f} ± {100 * self.explained.error:.1f} % in {len(set(self.scores.fold))} folds"
 
-    def _repr_html_(self) -> str:
-        shown = ("fold", "seed", "explained", "error", "baseline", "denoised_baseline", "determined")
-        scores = display.table({name: self.scores[name] for name in shown})
-        return display.paragraphs(*repr(self).splitlines()) + scores
+    def _repr_html_(self) -> Optional[str]:
+        return (self.scores if self.document is None else self.document)._repr_html_()
 
     def to_pandas(self) -> Any:
         """The ``scores`` as a DataFrame. Needs pandas."""
@@ -192,6 +164,7 @@ class CrossValidation:
         agreements = [{**each, "perturbation": named(each.perturbation)} for each in result.agreement]
         tables = FoldEffects(folds=_table(folds), mean=_table(means), warnings=result.warnings)
         vars(tables).update(recovery=_table(recoveries) if recoveries else None, agreement=_table(agreements) if agreements else None)
+        vars(tables).update(document=document_of(result))
         return tables
 
     def scan(self, trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> Scan:

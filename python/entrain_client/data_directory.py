@@ -301,7 +301,7 @@ class Experiment:
         except EntrainError:
             if not networks:  # otherwise, some networks have failed
                 raise
-        names = [name for name in networks[0] if name not in ("settings", "warnings")]
+        names = [name for name in networks[0] if name not in ("settings", "warnings", "document")]
         columns = {name: np.array([_or_nan(network[name]) for network in networks]) for name in names}
         swept = {name: np.array([_number(network.settings[name]) for network in networks]) for name in networks[0].settings}
         return Record({"network": columns.pop("network"), **swept, **columns})

@@ -14,7 +14,11 @@ _WIDTH = 100
 
 def text_table(columns: Mapping[str, Sequence[str]]) -> List[str]:
     """The lines of a table, from the texts in each column."""
-    rows = [list(columns), *zip(*columns.values())]
+    return aligned([list(columns), *zip(*columns.values())])
+
+
+def aligned(rows: Sequence[Sequence[str]]) -> List[str]:
+    """The lines of a table, from the texts in each row."""
     widths = [max(map(len, column)) for column in zip(*rows)]
     return ["   ".join(map(str.ljust, row, widths)).rstrip() for row in rows]
 
@@ -31,16 +35,22 @@ def difference(points: float, error: float) -> str:
 
 def table(columns: Mapping[str, Any]) -> str:
     """A table in HTML, from a sequence of cells for each column."""
-    rows = len(next(iter(columns.values()), ()))
+    count = len(next(iter(columns.values()), ()))
 
     def lines(indices: range) -> str:
         return "".join(_row("td", [_text(cells[index]) for cells in columns.values()]) for index in indices)
 
     head = f"<thead>{_row('th', [str(name) for name in columns])}</thead>"
-    if rows <= _MAX_ROWS:
-        return f"<table>{head}<tbody>{lines(range(rows))}</tbody></table>"
-    body = lines(range(_ROWS_AT_EACH_END)) + _row("td", ["…"] * len(columns)) + lines(range(rows - _ROWS_AT_EACH_END, rows))
-    return f"<table>{head}<tbody>{body}</tbody></table>{paragraphs(f'{rows} rows')}"
+    if count <= _MAX_ROWS:
+        return f"<table>{head}<tbody>{lines(range(count))}</tbody></table>"
+    body = lines(range(_ROWS_AT_EACH_END)) + _row("td", ["…"] * len(columns)) + lines(range(count - _ROWS_AT_EACH_END, count))
+    return f"<table>{head}<tbody>{body}</tbody></table>{paragraphs(f'{count} rows')}"
+
+
+def rows(header: Sequence[str], cells: Sequence[Sequence[str]]) -> str:
+    """A table in HTML with all of these rows; nothing if there are none. The header may be empty."""
+    head = f"<thead>{_row('th', header)}</thead>" if header else ""
+    return f"<table>{head}<tbody>{''.join(_row('td', row) for row in cells)}</tbody></table>" if cells else ""
 
 
 def paragraphs(*texts: str) -> str:

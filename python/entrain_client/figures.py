@@ -26,6 +26,55 @@ def _axes(given: Any, rows: int, columns: int, size: Tuple[float, float]) -> Tup
     return axes.flat[0].figure, axes.reshape(rows, columns)
 
 
+def of_document(data: Record, ax: Any) -> Figure:
+    """A figure that a result has as data. The panels of all its pages follow each other."""
+    grids = [grid for page in data.pages for grid in page]
+    panels = [panel for grid in grids for panel in grid.panels]
+    given = ax
+    if ax is None:
+        columns = grids[0].columns
+        rows = -(-len(panels) // columns)
+        places = plt.subplots(rows, columns, figsize=(1.5 + 3.8 * columns, 0.6 + 3 * rows), squeeze=False, layout="constrained")[1].ravel()
+        for unused in places[len(panels) :]:
+            unused.remove()
+        given = places[: len(panels)]
+    figure, (axes,) = _axes(given, 1, len(panels), (0, 0))
+    keys = {}
+    for axis, panel in zip(axes, panels):
+        keys.update({_literal(series.label): _series(axis, series, panel) for series in panel.series})
+        axis.set_title(_literal(panel.title), fontsize="medium")
+        axis.set(xlabel=_literal(panel.x.label), ylabel=_literal(panel.y.label), xlim=(panel.x.lower, panel.x.upper))
+        axis.set_ylim(sorted([panel.y.lower, panel.y.upper], reverse=panel.y.inverted))
+        for side, names in ((axis.xaxis, panel.x.names), (axis.yaxis, panel.y.names)):
+            if names:
+                side.set_ticks(range(len(names)), list(map(_literal, names)))
+    keys.pop("", None)
+    if keys:
+        axes[0].legend(keys.values(), keys, fontsize="small")
+    if ax is None:
+        figure.suptitle(_literal("\n".join([*data.captions, *grids[0].remarks])), fontsize="medium")
+    return figure
+
+
+def _series(axis: Any, series: Record, panel: Record) -> Any:
+    """Draws a series, and returns what stands for it in a legend."""
+    x, y, lower, upper = (np.array(series[name], dtype=float) for name in ("x", "y", "lower", "upper"))
+    style = {"color": series.colour, "linewidth": 1.5 * series.width_pt}
+    if series.kind == "heat_map":
+        extent = (panel.x.lower, panel.x.upper, *sorted([panel.y.lower, panel.y.upper], reverse=panel.y.inverted))
+        axis.imshow(np.array(series.cells, dtype=float), aspect="auto", extent=extent, vmin=0, vmax=1, cmap="YlOrRd")
+        return plt.Line2D([], [], color="tab:red", linewidth=6)
+    if series.kind == "span":
+        return axis.axvspan(*x, color=series.colour, zorder=0)
+    if series.kind == "marks":
+        return axis.vlines(x, panel.y.lower, panel.y.upper, linestyle="--", **style)
+    if series.kind == "band":
+        return axis.fill_between(x, lower, upper, color=series.colour, linewidth=0)
+    if len(lower):
+        axis.fill_between(x, lower, upper, color=series.colour, alpha=0.22, linewidth=0)
+    return axis.plot(x, y, {"line": "-", "dashed_line": "--", "line_with_points": ".-", "points": "."}[series.kind], **style)[0]
+
+
 def neurons(
     chosen: Collection[object], times: np.ndarray, currents: np.ndarray, targets: np.ndarray, model_hz: np.ndarray, target_hz: np.ndarray,
     label: str, event: str, ax: Any, condition: str = "",

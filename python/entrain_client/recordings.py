@@ -11,6 +11,7 @@ from . import alignment, arguments, command, display, pooling, stored
 from .arguments import Time
 from .command import EntrainError
 from .data_directory import Experiment
+from .document import Document, document_of
 from .identifiers import by_id
 from .messages import folder_for_arguments
 from .options import CompareOptions, ConvertOptions, FitOptions, InspectOptions
@@ -229,6 +230,11 @@ class FittedNetwork(Experiment):
             self._comparison = _comparison(self.directory, self.directory, self.warnings) if current else None
             self._comparison_version = version
         return self._comparison
+
+    @property
+    def document(self) -> Optional[Document]:
+        """The answer, findings and notes of the fit. None if the network was trained since, or if the fit was stored without them."""
+        return document_of(self._fit) if self._state("fit.json") == "current" else None
 
     @property
     def verdict(self) -> Optional[Record]:

@@ -10,6 +10,7 @@ import numpy as np
 from . import display, stored
 from .alignment import Alignment, read_json
 from .command import EntrainError
+from .document import Document, document_of
 from .identifiers import by_index
 from .record import Record
 from .spikes import Spikes
@@ -61,7 +62,7 @@ class TestResults:
         self._alignment = alignment
 
     def __repr__(self) -> str:
-        return f"{self.trials} trials of {self.tasks} tasks, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
+        return f"{self.trials} trials of {self.tasks} conditions, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
 
     def position(self, neuron: int) -> int:
         """Position of a neuron on the axes with M elements."""
@@ -73,7 +74,7 @@ class TestResults:
     def spikes(self, trial: int, neuron: int, task: int = 0) -> np.ndarray:
         """Spike times of a neuron in a trial, in ms from the start of the learned window. Earlier ones are negative."""
         if not (0 <= trial < self.trials and 0 <= task < self.tasks):
-            raise IndexError(f"trial {trial} of task {task}: there are {self.trials} trials of {self.tasks} tasks")
+            raise IndexError(f"trial {trial} of condition {task}: there are {self.trials} trials of {self.tasks} conditions")
         row = (task * self.trials + trial) * len(self.neurons) + self.position(neuron)
         return self._steps[self._offsets[row] : self._offsets[row + 1]] * self._dt_ms - self._stim_off_ms
 
@@ -167,6 +168,7 @@ class PerturbationResults:
 
     ``sessions``: in a pooled network, the ``verdicts`` for each ``session``.
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
+    ``document``: the :class:`Document` with the answer and the figures; None if the result was stored without one.
     """
 
     def __init__(
@@ -217,7 +219,9 @@ class PerturbationResults:
         self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
         self._file = Path(file)
-        self.warnings += read_json(self._file.with_suffix(".json")).get("caveats", ())
+        review = read_json(self._file.with_suffix(".json"))
+        self.warnings += review.get("caveats", ())
+        self.document: Optional[Document] = document_of(review)
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
@@ -245,21 +249,18 @@ class PerturbationResults:
         return spikes
 
     def __repr__(self) -> str:
-        verdicts = [repr(self.verdicts)] if self.verdicts else []
-        return "\n".join([*self._summary(), *map(display.wrapped, recovery_notes(self.warnings)), *verdicts])
+        if self.document is not None:
+            return repr(self.document)
+        return "\n".join([self._title(), *map(display.wrapped, self._recovery_lines()), *([repr(self.verdicts)] if self.verdicts else [])])
 
     def _repr_html_(self) -> str:
-        return display.paragraphs(*self._summary(), *recovery_notes(self.warnings)) + (self.verdicts._repr_html_() or "")
+        if self.document is not None:
+            return self.document._repr_html_()
+        return display.paragraphs(self._title(), *self._recovery_lines()) + (self.verdicts._repr_html_() or "")
 
-    def _summary(self) -> List[str]:
-        neurons = f"{len(self.neurons)} neurons, " if len(self.neurons) else ""
-        lines = [f"{self._title()}: {neurons}{self.pairs} pairs of trials"]
-        if not np.isnan(self.recovery):
-            period = "" if self.recovery_during_s is None else ", from {:g} s to {:g} s".format(*self.recovery_during_s)
-            lines.append(f"recovery {percent(self.recovery, self.recovery_error)} % in the network{period}")
-        if len(draws := 100 * self.recovery_draws):
-            lines.append(f"{len(draws)} random draws of the neurons give {draws.min():.0f} to {draws.max():.0f} %")
-        return lines
+    def _recovery_lines(self) -> List[str]:
+        known = [] if np.isnan(self.recovery) else [f"recovery {percent(self.recovery, self.recovery_error)} % in the network"]
+        return known + recovery_notes(self.warnings)
 
     def _title(self) -> str:
         """The perturbation, with the ids of its units, and times that count from the alignment event."""
@@ -299,7 +300,7 @@ class PerturbationResults:
         course = None
         if not np.isnan(self.recovery):
             course = (self.recovery_course, self.recovery_course_error)
-            lines += [f"recovery {percent(self.recovery, self.recovery_error)} % in the network", *recovery_notes(self.warnings)]
+            lines += self._recovery_lines()
         title = "\n".join(lines)
         times_s = self._alignment.seconds(self.times_ms)
         return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax, course)

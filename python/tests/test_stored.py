@@ -52,8 +52,9 @@ class StoredResultsTest(unittest.TestCase):
         assert first is not None
         self.assertAlmostEqual(first.denoised_difference, first["variance"].denoised_difference[-1], places=3)
         self.assertGreater(first.denoised_difference_error, 0)
-        for result in (first, study):
-            self.assertRegex(repr(result), r"^network minus denoised baseline: [+-][\d.]+ ± [\d.]+ points\nnoise-corrected R² ")
+        self.assertRegex(repr(first), r"^network minus denoised baseline: [+-][\d.]+ ± [\d.]+ points\nnoise-corrected R² ")
+        self.assertRegex(repr(study), r"(?s)^The network .* its baseline: [+-][\d.]+ ± [\d.]+ points.*Held-out R² .*denoised baseline")
+        self.assertEqual(repr(entrain.CrossValidation.open(study.directory)), repr(study))
         with self.assertRaisesRegex(entrain.EntrainError, "fire alike in all conditions"):  # understood, but there is only one condition
             study.perturb(2, mix={"1": 1})
         effects = study.perturb(2, silence=[0, 1], during_s=(0.2, 0.4))

@@ -112,13 +112,13 @@ class UnitsTest(unittest.TestCase):
 
     def test_shows_times_as_they_were_given(self) -> None:
         effect = self.network.perturb(4, silence="area == 'A'", during_s=(0.1, 0.4))
-        self.assertIn("from 0.1 s to 0.4 s", repr(effect))
+        self.assertIn("0.1 to 0.4 s after", repr(effect))
         self.assertEqual(effect.verdicts.to_pandas().group.tolist(), ["B", "C"])
         self.assertEqual(self.network.param.penlambda, 0.5)
 
     def test_names_perturbed_units_by_their_ids(self) -> None:
         first, last = self.network.recording.unit_ids[[0, -1]]
-        self.assertIn(f"silence units {first}, {last}: ", repr(self.network.perturb(2, silence={"id": [first, last]})))
+        self.assertIn(f"silence units {first}, {last}, ", repr(self.network.perturb(2, silence={"id": [first, last]})))
         self.assertIn(f"drive unit {last}: 0.2", repr(self.network.perturb(2, drive=({"id": [last]}, 0.2))))
 
     def test_does_not_open_a_file_as_a_network(self) -> None:

@@ -24,7 +24,7 @@ public final class ReportPage {
   /** In the order in which they run. */
   private static final List<String> SCRIPTS =
       List.of(
-          "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "score.js", "responses.js",
+          "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "document.js", "score.js", "responses.js",
           "learning.js", "neurons.js", "activity.js",
           "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "page.js", "study.js",
           "live.js", "cluster.js", "start.js");

@@ -15,6 +15,7 @@ import io.entrain.provenance.ProvenanceFile;
 import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResults;
+import io.entrain.result.Document;
 import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     addEffects(json);
     Path summary = directory.resolve("cross-validation.json");
     if (scores.size() == names.size() && Files.exists(summary)) {
-      json.set("warnings", ReportData.read(summary).path("warnings"));
+      json.set(Document.FIELD, VerdictsSection.document(summary));
       MethodsParagraph
           .of(scores.stream().map(score -> StoredNetwork.in(score.directory())).toList(), json.path("effects").findValuesAsText("title"))
           .ifPresent(text -> json.put("methods", text));
@@ -94,6 +95,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
         table.groups("group").forEach(
             (group, rows) -> describe(
                 table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
+        json.withArrayProperty("effect_documents").add(VerdictsSection.document(FoldTables.documentFile(folder.resolve(name))));
         effects += table.rows();
       }
     }

@@ -1,11 +1,15 @@
 package io.entrain.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.experiment.UnitNames;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.provenance.ProvenanceFile;
+import io.entrain.result.Document;
+import io.entrain.upgrade.EarlierResults;
 import io.entrain.upgrade.EarlierVerdicts;
 import io.entrain.verdict.ConnectivityCheck;
 import io.entrain.verdict.Verdict;
@@ -28,10 +32,13 @@ final class VerdictsSection {
     PerturbationResultsFile.meanTimeCourses(verdicts)
         .forEach((name, values) -> json.withObjectProperty("course").set(name, Series.numbers(values)));
     Path review = PerturbationResultsFile.beside(verdicts, ".json");
-    if (Files.exists(review)) {
-      json.putArray("notes").addAll(ReportData.read(review).findParents("kind"));
-    }
+    json.set(Document.FIELD, document(review));
     return json;
+  }
+
+  /** The document in the file of a result, which need not exist. */
+  static JsonNode document(Path file) {
+    return EarlierResults.document(Files.exists(file) ? ReportData.read(file) : JsonNodeFactory.instance.objectNode());
   }
 
   /** Reads a table of effects in today's form, with the further column {@code verdict_text}. */
@@ -56,6 +63,7 @@ final class VerdictsSection {
   static ObjectNode fit(Path directory) {
     ObjectNode json = ReportData.read(directory.resolve(ProvenanceFile.FIT_SUMMARY));
     ConnectivityCheck check = ConnectivityCheck.ofSummary(json);
+    json.set(Document.FIELD, EarlierResults.document(json, "undetermined_weights", "failed_fit"));
     return json.put("check", check.text()).put("passed", check == ConnectivityCheck.PASSED);
   }
 }

@@ -38,6 +38,11 @@ public final class FoldTables {
     return table.write(directory.resolve(SCORES));
   }
 
+  /** The file beside a table of effects that has its document. */
+  public static Path documentFile(Path effects) {
+    return effects.resolveSibling(String.valueOf(effects.getFileName()).replaceFirst("\\.csv$", ".json"));
+  }
+
   /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
@@ -56,6 +61,7 @@ public final class FoldTables {
     }
     Path file = PerturbationResultsFile.file(directory, choice, EFFECTS_SUFFIX);
     Directories.create(Directories.of(file));
+    Directories.remove(documentFile(file)); // an interruption must not leave it beside other numbers
     return table.write(file);
   }
 }

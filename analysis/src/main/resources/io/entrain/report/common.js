@@ -24,7 +24,7 @@ const moment = time => time.slice(0, 19).replace("T", " ");
 
 /** What the trials of a task have in common, or its number; empty if there is only one task. */
 const taskName = task => data.test?.recorded?.conditions[task] || ((data.test?.tasks ?? data.curve?.correlation ?? []).length > 1
-  ? `task ${task + 1}` : "");
+  ? `condition ${task + 1}` : "");
 const withTask = (title, task) => taskName(task) ? `${title}, ${taskName(task)}` : title;
 
 /** Times of a trial: from the event that recorded trials are aligned to, or else from the end of the stimulus. */
@@ -58,7 +58,8 @@ const numberColumns = (...names) => names.map(name => ({ name, number: true }));
  * On a phone, each row is a paragraph with the names of its cells, except those of `plain` columns.
  */
 const Table = ({ columns, rows, chosen }) => html`<div class="scroll"><table class="data list">
-  <thead><tr>${columns.map(column => html`<th class=${column.number ? "number" : ""}>${column.name}</th>`)}</tr></thead>
+  ${columns.some(column => column.name) && html`
+    <thead><tr>${columns.map(column => html`<th class=${column.number ? "number" : ""}>${column.name}</th>`)}</tr></thead>`}
   <tbody>${rows.map((row, index) => html`<tr class=${index === chosen ? "chosen" : ""}>${row.map((cell, column) => html`
     <td class=${columns[column].number ? "number" : columns[column].wide ? "wide" : ""}
       data-name=${columns[column].plain ? null : columns[column].name}>${cell}</td>`)}</tr>`)}

@@ -26,7 +26,7 @@ const Learning = () => {
     const label = "correlation while learning";
     const tasks = curve.correlation.length <= TASK_COLORS.length
       ? curve.correlation.map((series, task) => ({ ...series, label: withTask(label, task), color: TASK_COLORS[task], width: 1.5 }))
-      : [{ ...meanOfTasks(curve.correlation), label: `${label}, mean of ${curve.correlation.length} tasks`, color: "second", width: 1.5 }];
+      : [{ ...meanOfTasks(curve.correlation), label: `${label}, mean of ${curve.correlation.length} conditions`, color: "second", width: 1.5 }];
     const explained = { ...curve.explained, label: "explained variance with frozen weights", color: "model", points: true };
     const shown = explained.x.length ? [explained, ...tasks] : tasks;
     const other = data.other?.curve;

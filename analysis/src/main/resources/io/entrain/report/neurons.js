@@ -53,7 +53,7 @@ const Neurons = ({ chosen, choose }) => {
   const sortBy = name => { setSort({ by: name, down: sort.by === name && !sort.down }); setPage(0); };
   return html`<section id="neurons"><h2>Neurons</h2>
     <p class="soft">How much of the variance of its training target each neuron explains, and the correlation of its mean current with the target,
-      averaged over tasks. A link shows the activity of its neuron.
+      averaged over conditions. A link shows the activity of its neuron.
       ${neurons.all > neurons.neuron.length && ` ${neurons.neuron.length} of ${neurons.all} neurons are listed, from all ranks.`}</p>
     ${neurons.explained.length > 0 && html`<${Histogram} values=${neurons.explained} />`}
     <div class="scroll"><table class="data list sorted">

@@ -9,14 +9,14 @@ const Perturbations = () => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
     const [recovery, error] = finalRecovery(table);
     const period = (table.course?.recovery_period_ms ?? []).map(ms => fixed(ms + (data.test ? startMs() : 0), 0)).join(" to ");
-    const notes = row > 0 ? [] : (table.notes ?? []).filter(note => note.kind.endsWith("_recovery"));
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`, brainRange(table.range_low_hz[row], table.range_high_hz[row]),
       html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>: ${withFlags(table.explanation[row])}`,
-      html`${recovery != null && `${fixed(100 * recovery, 0)}\u00a0±\u00a0${fixed(100 * error, 0)}\u00a0%${period && `, ${period} ms`}`}
-        ${notes.map(note => html`<div class="soft">${withFlags(note.message)}</div>`)}`];
+      html`${recovery != null && `${fixed(100 * recovery, 0)}\u00a0±\u00a0${fixed(100 * error, 0)}\u00a0%${period && `, ${period} ms`}`}`];
   }));
-  const figures = useMemo(() => data.perturbations.filter(table => table.course && table.group.length).flatMap(table => {
+  // A result that was stored without its figures gets some from its time courses.
+  const figures = useMemo(() => data.perturbations
+    .filter(table => table.course && table.group.length && !table.document.figures.length).flatMap(table => {
     const { times_ms: times, mean_rate_hz: rates, mean_change_hz: changes, recovery } = table.course;
     const x = times.map(ms => ms + (data.test ? startMs() : 0));
     const common = { title: table.perturbation[0], marks: data.test ? [Number(table.from_ms[0]), Number(table.to_ms[0])] : [] };
@@ -27,16 +27,17 @@ const Perturbations = () => {
       { label: "without", x, y: x.map(() => 1), color: "target" }, { label: "with the perturbation", x, y: recovery, color: "second" }] }];
   }), [data.perturbations]);
   return html`<section id="perturbations"><h2>Perturbations</h2>
-    <p class="soft">Change of the mean rate of each group of neurons while the perturbation lasts, on average over the tasks.
+    <p class="soft">Change of the mean rate of each group of neurons while the perturbation lasts, on average over the conditions.
       Times count from the event that recorded trials are aligned to. The change in the network has the 95 % interval of its sampling
       noise. Only recorded perturbation trials give a range for the brain; without them, even the sign may be wrong there.</p>
     <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
       ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true },
       { name: "recovery in the network", wide: true }]} />
-    <p class="soft">The figures show the mean rate of the neurons that are neither perturbed nor hidden; of pooled sessions, only those
+    ${data.perturbations.map(table => html`<${Result} result=${table.document} />`)}
+    ${figures.length > 0 && html`<p class="soft">These figures show the mean rate of the neurons that are neither perturbed nor hidden; of pooled sessions, only those
       count that can show the effect. Figures of perturbations with a recovery also show how much of the difference between conditions is
       left. Dashed lines enclose the perturbation.</p>
     <div class="charts">${figures.map(figure => html`<${Chart} ...${figure}
-      x=${data.test ? timeLabel() : "time (ms)"} />`)}</div>
+      x=${data.test ? timeLabel() : "time (ms)"} />`)}</div>`}
   </section>`;
 };

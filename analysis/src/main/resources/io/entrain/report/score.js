@@ -34,6 +34,7 @@ const Ablation = ({ scores }) => scores && html`<p class="caption" id="ablation"
 const Conclusion = () => {
   const fit = currentFit();
   return fit && html`
+    ${fit.document.answer && html`<p class="caption" id="answer"><strong>${fit.document.answer}</strong></p>`}
     ${fit.warnings.filter(warning => warning.kind === "failed_fit").map(warning => html`<p class="problem">${warning.message}</p>`)}
     ${fit.verdict && html`<p class="caption">${withFlags(fit.verdict.text)}</p>`}
     <${Ablation} scores=${fit.ablation} />`;
@@ -42,8 +43,6 @@ const Conclusion = () => {
 const Verdicts = () => {
   const { fit } = data;
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
-  const failure = fit.warnings.find(warning => warning.kind === "failed_fit");
-  const others = fit.warnings.filter(warning => warning !== doubt && warning !== failure && warning.kind !== "run");
   const score = fit.single_trials;
   return html`<section id="verdicts"><h2>Checks and notes</h2>
     ${doubt || fit.check === "failed" ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
@@ -52,7 +51,7 @@ const Verdicts = () => {
       ${" "}(shuffle control ${fixed(score.chance, 3)}).
       ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}
       Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}
-    ${others.map(warning => html`<p class="soft">Note: ${withFlags(warning.message)}</p>`)}</section>`;
+    <${Result} result=${fit.document} /></section>`;
 };
 
 /** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */

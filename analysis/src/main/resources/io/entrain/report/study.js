@@ -54,12 +54,12 @@ const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h
         tally(fits.range_low_hz.map((low, row) => brainRange(low, fits.range_high_hz[row]))).map(([range]) => range).join(", "),
         html`${disagreements(effect).map(what => html`<div><b>The fits disagree on the ${what}.</b></div>`)}
           ${tally(texts).map(([text, count]) => html`<div class=${"verdict " + fits.verdict[texts.indexOf(text)]}>${text} (${count} of ${texts.length})</div>`)}`];
-    })} /></section>`;
+    })} />
+  ${data.effect_documents.map(result => html`<${Result} result=${result} />`)}</section>`;
 
 const Study = () => {
   const complete = data.fits.filter(fit => fit.score);
   const denoised = data.means.denoised_baseline.mean != null;
-  const warnings = (data.warnings ?? []).filter(warning => warning.message !== data.release_warning);
   const bars = complete.filter(({ score }) => score.explained != null).map(({ name, score }) =>
     ({ name, network: 100 * score.explained, error: 100 * score.error, baseline: 100 * (score.denoised_baseline ?? score.baseline) }));
   return html`<h1>${data.name}</h1>
@@ -75,8 +75,7 @@ const Study = () => {
     ${data.effects && html`<${FoldEffects} />`}
     ${data.areas && html`<${GroupScores} id="areas" kind="area" />`}
     ${data.sessions && html`<${GroupScores} id="sessions" kind="session" />`}
-    ${warnings.length > 0 && html`<section id="warnings"><h2>Warnings</h2>
-      ${warnings.map(warning => html`<p>${withFlags(warning.message)}</p>`)}</section>`}
+    ${data.document && html`<section id="verdicts"><h2>Checks and notes</h2><${Result} result=${data.document} /></section>`}
     ${data.methods && html`<${Methods} />`}
     ${data.events?.length > 0 && html`<${Events} />`}`;
 };

@@ -15,23 +15,38 @@ import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.request.AnalyseRequest;
+import io.entrain.result.Document;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Measures what trained networks have learned and how they work, and how far they agree. Writes no files. */
 public final class AnalyseJob {
   /**
    * The analysis of one network, which is reported as soon as it is known.
    *
-   * @param doubt the warning that the recording may not determine the weights
+   * @param recorded what is known of the trials that it has learned
+   * @param warnings those about this network
    */
-  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, Optional<Warning> doubt) implements JobEvent {}
+  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, List<Warning> warnings)
+      implements JobEvent {
+
+    public Document document() {
+      return AnalyseDocument.of(this);
+    }
+  }
 
   /** The networks in the order of the request, and the agreement of each pair. */
-  public record Result(List<Network> networks, List<Agreement> agreement, List<Warning> warnings) {}
+  public record Result(List<Network> networks, List<Agreement> agreement, List<Warning> warnings) {
+
+    /** The agreement; empty if there is only one network. */
+    public Optional<Document> document() {
+      return networks.size() < 2 ? Optional.empty() : Optional.of(AnalyseDocument.ofAgreement(this));
+    }
+  }
 
   private AnalyseJob() {}
 
@@ -53,9 +68,11 @@ public final class AnalyseJob {
           Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore)), request.trials, request.groups,
           reporter.context().threadsFor(directory.loaded().experiment()));
       Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
-      networks.add(new Network(path, analysis, recorded, Identifiability.warning(StoredNetwork.in(directory), analysis.loop())));
-      networks.getLast().doubt().ifPresent(reporter::warn);
-      InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
+      StoredNetwork stored = StoredNetwork.in(directory);
+      List<Warning> warnings =
+          Stream.concat(Identifiability.warning(stored, analysis.loop()).stream(), InferredSigns.warning(stored).stream()).toList();
+      warnings.forEach(reporter::warn);
+      networks.add(new Network(path, analysis, recorded, warnings));
       reporter.report(networks.getLast());
     }
     List<Agreement> agreement = networks.size() < 2

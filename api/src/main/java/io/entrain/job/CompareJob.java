@@ -56,6 +56,7 @@ import io.entrain.recording.PartlyObserved;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.Stimulation;
 import io.entrain.request.CompareRequest;
+import io.entrain.result.Document;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +101,12 @@ public final class CompareJob {
       Optional<String> period,
       Path folder,
       List<Path> files,
-      List<Warning> warnings) implements JobEvent {}
+      List<Warning> warnings) implements JobEvent {
+
+    public Document document() {
+      return CompareDocument.of(this);
+    }
+  }
 
   private final CompareRequest request;
   private final Path directory;

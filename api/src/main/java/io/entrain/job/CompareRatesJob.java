@@ -10,6 +10,7 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.network.NeuronTable;
 import io.entrain.output.ResultFiles;
 import io.entrain.provenance.StoredNetwork;
+import io.entrain.result.Document;
 import io.entrain.table.ComparisonTables;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,12 @@ public final class CompareRatesJob {
    * @param loop the checkpoint that was tested
    * @param file the table of the scores
    */
-  public record Result(List<MeanRateScore> scores, int loop, Path file, List<Warning> warnings) {}
+  public record Result(List<MeanRateScore> scores, int loop, Path file, List<Warning> warnings) {
+
+    public Document document() {
+      return CompareDocument.of(this);
+    }
+  }
 
   private CompareRatesJob() {}
 

@@ -26,6 +26,7 @@ import io.entrain.perturbation.Recovery;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.recording.RecordedTrials;
 import io.entrain.request.PerturbRequest;
+import io.entrain.result.Document;
 import io.entrain.simulation.Backend;
 import io.entrain.table.VerdictTable;
 import io.entrain.verdict.EffectVerdict;
@@ -63,6 +64,10 @@ public final class PerturbJob {
       Optional<Warning> doubt,
       List<Warning> limits,
       List<Warning> caveats) implements JobEvent {
+    public Document document() {
+      return PerturbDocument.of(this);
+    }
+
     /** All warnings about this perturbation. */
     public List<Warning> warnings() {
       return Stream.concat(doubt.stream(), limits.stream()).toList();
@@ -90,7 +95,12 @@ public final class PerturbJob {
   }
 
   /** The effects, in the order of the request. */
-  public record Result(List<Effect> effects, List<Warning> warnings) {}
+  public record Result(List<Effect> effects, List<Warning> warnings) {
+
+    public Document document() {
+      return effects.size() == 1 ? effects.getFirst().document() : PerturbDocument.of(effects, warnings);
+    }
+  }
 
   private PerturbJob() {}
 
@@ -206,10 +216,11 @@ public final class PerturbJob {
 
   /** What is stored beside the numbers of a perturbation, so that it can be opened again with its verdicts and warnings. */
   private record Review(
-      int formatVersion, List<EffectVerdict> effects, List<SessionEffect> sessions, List<Warning> warnings, List<Warning> caveats) {}
+      int formatVersion, List<EffectVerdict> effects, List<SessionEffect> sessions, List<Warning> warnings, List<Warning> caveats,
+      Document document) {}
 
   private static void saveReview(Effect effect, Path folder) {
-    Review review = new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats());
+    Review review = new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats(), effect.document());
     AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, effect.results().choice()), Json.pretty(Json.of(review)) + "\n");
   }
 }

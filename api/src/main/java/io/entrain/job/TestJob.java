@@ -7,6 +7,8 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.metrics.InputBalance;
+import io.entrain.metrics.RecordedUnits;
 import io.entrain.metrics.SpikeFormat;
 import io.entrain.metrics.TestResults;
 import io.entrain.metrics.TestResultsFile;
@@ -14,6 +16,7 @@ import io.entrain.output.OutputCheck;
 import io.entrain.output.ResultFiles;
 import io.entrain.request.NeuronList;
 import io.entrain.request.TestRequest;
+import io.entrain.result.Document;
 import io.entrain.simulation.Backend;
 import io.entrain.training.TestOptions;
 import java.io.IOException;
@@ -21,12 +24,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates trials without learning, and saves them in {@code test.h5}. */
 public final class TestJob {
   /** What was measured, and the files that have it. */
-  public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {}
+  public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {
+
+    public Document document() {
+      return TestDocument.of(this);
+    }
+  }
 
   private TestJob() {}
 
@@ -63,6 +72,13 @@ public final class TestJob {
             reporter.context());
     List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, format.fileName());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
+  }
+
+  /** The currents onto the hidden neurons, or onto the others. */
+  public static InputBalance balance(TestResults results, int task, boolean hidden) {
+    InputBalance all = results.balances().get(task);
+    RecordedUnits units = RecordedUnits.of(results.attributes(), all.excitation().length);
+    return all.ofNeurons(IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) == hidden).toArray());
   }
 
   /** The neurons of an option, counted from 0; null if it is not given, or if it is {@code all}. */

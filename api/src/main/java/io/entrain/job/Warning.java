@@ -1,5 +1,8 @@
 package io.entrain.job;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * Something that users must know before they rely on a result. The job has continued.
  *
@@ -60,5 +63,15 @@ public record Warning(Kind kind, String message) {
 
   public Warning {
     message = OptionNames.neutral(message);
+  }
+
+  /** The first warning of a kind. */
+  public static Optional<Warning> first(List<Warning> warnings, Kind kind) {
+    return warnings.stream().filter(warning -> warning.kind == kind).findFirst();
+  }
+
+  /** The messages that belong to a result. Those about the course of a job do not: another run gives the same result without them. */
+  public static List<String> notes(List<Warning> warnings) {
+    return warnings.stream().filter(warning -> warning.kind != Kind.RUN).map(Warning::message).toList();
   }
 }

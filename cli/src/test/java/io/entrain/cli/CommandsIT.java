@@ -96,10 +96,10 @@ class CommandsIT {
   @Test
   void shouldPrintOneLinePerTrialAndTheWrittenFiles() {
     assertThat(tested.code()).as(tested.err()).isZero();
-    assertThat(tested.out().lines().filter(line -> line.matches("trial #[1-3], task #1: \\d+\\.\\d\\d sec"))).hasSize(3);
+    assertThat(tested.out().lines().filter(line -> line.matches("trial [1-3], condition 1: \\d+\\.\\d\\d sec"))).hasSize(3);
     assertThat(tested.out())
         .contains(
-            "task #1: 3 trials of the network of loop 4, mean firing rate ", "  correlation of the mean over trials: mean ",
+            "condition 1: 3 trials of the network of loop 4, mean firing rate ", "  correlation of the mean over trials: mean ",
             "  mean synaptic current: excitation ");
     List<Path> written =
         tested.out().lines().filter(line -> line.startsWith("wrote ")).map(line -> Path.of(line.substring(6))).toList();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class FitCommandIT {
-  private static final Pattern SUMMARY = Pattern.compile("Held-out trials \\(.*\\R  Network +(-?[\\d.]+) ");
+  private static final Pattern SUMMARY = Pattern.compile("Held-out R\u00b2 +(-?\\d+) ");
 
   @TempDir
   Path temporary;
@@ -47,9 +47,9 @@ class FitCommandIT {
     assertThat(Double.parseDouble(summary.group(1))).isBetween(65.0, 110.0);
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed")
-        .containsPattern("Network minus denoised baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points .*\\R\\RHeld-out trials");
+        .containsPattern("The network is about as good as its baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points");
     assertThat(directory.resolve("network/typical-neurons.pdf")).isNotEmptyFile();
-    assertThat(run.out()).contains("Report  " + directory.resolve("network/report.html"));
+    assertThat(run.out()).contains("Report   " + directory.resolve("network/report.html"));
     assertThat(run.out() + run.err()).doesNotContain("Do not rely", "does not determine");
     assertThat(directory.resolve("network/report.html")).isNotEmptyFile();
     assertThat(run.out()).contains(" --silence \"area == 'A'\" --from tone+100ms --to tone+400ms");
@@ -105,7 +105,7 @@ class FitCommandIT {
   private static void assertPerturbsOnTheClockOfTheRecording(Path network) throws IOException {
     CommandRun run =
         CommandRun.of("perturb", network, "--silence", "10%", "--from", "tone+200ms", "--to", "go", "-n", 2, "--format", "svg");
-    assertThat(run.out()).as(run.err()).contains("task #1: side = left", "IN THE BRAIN").doesNotContain("excitatory");
+    assertThat(run.out()).as(run.err()).contains("Condition 1: side = left", "IN THE BRAIN").doesNotContain("excitatory");
     List<String> rows = Files.readAllLines(network.resolve("perturbations/silence-10-percent-from-tone-plus-200ms-to-go-areas.csv"));
     assertThat(rows.get(0)).endsWith(",bin_start_from_event_ms");
     assertThat(rows.get(1)).startsWith("1,0,").endsWith(",-500");
@@ -197,7 +197,7 @@ class FitCommandIT {
   @Test
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
-        .contains("held out (4)", "Held-out trials (4, fold 1)", "the denoised baseline explains").doesNotContain("NaN")
+        .contains("held out (4)", "4 trials of fold 1", "the denoised baseline explains").doesNotContain("NaN")
         .contains("calcium imaging", "assumed firing rate");
     Path network = temporary.resolve("network");
     CommandRun.succeed("perturb", network, "--silence=1", "-n", 2, "--no-plot");
@@ -216,7 +216,7 @@ class FitCommandIT {
         .doesNotContain("CV of intervals").doesNotContainPattern("(couplings need spike times.*){2}")
         .as("the last note, or its count if long paths take its room").containsAnyOf("couplings need spike times", "more note");
     assertThat(network.resolve("fit.log")).content().contains("couplings need spike times")
-        .containsSubsequence("10 units", "[1/4]", "[4/4]", "CV of intervals", "Held-out trials", "PSTH baseline", "check: not possible");
+        .containsSubsequence("10 units", "[1/4]", "[4/4]", "Held-out R", "check: not possible", "PSTH", "CV of intervals");
 
     Object[] perturb = {"perturb", network, "--silence", "neuron <= 3", "-n", 2, "--no-plot", "--output", "brief"};
     String effect = CommandRun.succeed(perturb);

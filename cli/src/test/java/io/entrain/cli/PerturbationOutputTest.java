@@ -39,9 +39,9 @@ class PerturbationOutputTest {
         CommandRun.of("perturb", data, "--silence", "25%", "--from", "20ms", "--to", "60ms", "--controls", 2, "-n", 4, "--format", "svg");
     assertThat(run.code()).as(run.err()).isZero();
     assertThat(run.out())
-        .startsWith("silence 25%, 0.02 to 0.06 s after the stimulus: 16 neurons (mean rate ")
-        .contains("TASK #1   CHANGE OF RATE (48 NEURONS)", "TASK #2")
-        .containsPattern("before    \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
+        .startsWith("The change in the others is").contains("\nsilence 25%, 0.02 to 0.06 s after the stimulus: 16 neurons (mean rate ")
+        .contains("Condition 1\nPERIOD   CHANGE OF RATE (48 NEURONS)", "Condition 2")
+        .containsPattern("before   \\+0\\.000 \u00b1 0\\.000 Hz  +0\\.0 % .* % \\(.* to .*\\)")
         .containsPattern("during  .*\nafter  ")
         .contains("perturbed neurons, counted from 1: 4, 8, 12, 16, 20, 24, 28, 32, ... (8 excitatory, 8 inhibitory)", "SHAM the share")
         .doesNotContain("--inputs pulses");
@@ -115,9 +115,9 @@ class PerturbationOutputTest {
   @Test
   void shouldPrintARowForEachGroupAndCheckNothingWithoutARecording() {
     String out = CommandRun.succeed("perturb", data, "--drive", "25%: 0.5", "--from", "20ms", "--to", "0.06s", "--controls", 2, "-n", 3);
-    assertThat(out).startsWith("drive 25%: 0.5, 0.02 to 0.06 s after the stimulus: 16 neurons")
-        .containsPattern("driven \\(16\\) .* \\+\\d.* \u00b1 .* not checked: no recording was learned\nothers \\(48\\) ")
-        .contains("with 2 random sets", "figure: ").doesNotContain("Do not rely");
+    assertThat(out).contains("\ndrive 25%: 0.5, 0.02 to 0.06 s after the stimulus: 16 neurons")
+        .containsPattern("driven \\(16\\) .* \\+\\d.* \u00b1 .* not checked \\[1]\nothers \\(48\\) ")
+        .contains("with 2 random sets", "[1] no recording was learned", "-effects.pdf").doesNotContain("Do not rely");
     assertThat(CommandRun.of("perturb", data).err()).contains("a perturbation is missing: give --silence");
   }
 }

@@ -79,7 +79,7 @@ class StimulationIT {
     assertThat(CommandRun.of("report", network).code()).isZero();
     assertThat(network.resolve("report.html")).content().contains("\"changes\"", "Stimulation first (learned)");
     assertThat(CommandRun.of("perturb", network, "-n", 4, "--silence", "10%", "--to", "300ms").out()).contains("; your units ")
-        .doesNotContain("stimulation =", "stimulation=", "TASK #3")
+        .doesNotContain("stimulation =", "stimulation=", "Condition 3")
         .contains("The inputs restore the condition after the perturbation");
     assertThat(CommandRun.of("analyse", network, "-n", 2).code()).isZero();
   }

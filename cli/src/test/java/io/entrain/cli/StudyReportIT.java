@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.entrain.cli.output.Screen;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.provenance.Provenance;
@@ -84,6 +85,30 @@ class StudyReportIT {
       assertThat(text(page, "methods")).contains("16 leaky", "mean responses only", "2-fold").doesNotContain("lasso", "variability");
       assertThat(page.count("img")).isZero();
       assertThat(page.document()).doesNotContain(folder.toString());
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  /** The command prints the document that it stores, so the report of its directory must have all of it. */
+  @ParameterizedTest
+  @CsvSource({"cross-validate, ., 0", "perturb, ., 0", "fit, fold1-seed1, 0", "perturb, fold1-seed1, 1"})
+  void shouldShowTheAnswerAndEveryNoteOfAResultInItsReport(String command, String fit, int figures)
+      throws IOException, InterruptedException {
+    Path directory = copyOfStudy(command + figures + fit.length()).resolve(fit).normalize();
+    String json = command.equals("perturb")
+        ? CommandRun.succeed(command, directory, "--silence", "25%", "-n", 2, "--no-plot", "--output", "json")
+        : CommandRun.succeed(command, directory, folder.resolve("session.h5"), "--output", "json");
+    JsonNode result = new ObjectMapper().readTree(json);
+    JsonNode document = result.path("document");
+    assertThat(document.path("notes")).isNotEmpty();
+    assertThat(document.path("figures")).hasSize(figures);
+    try (Browser page = report(directory)) {
+      String shown = page.evaluate("[...document.querySelectorAll('.result')].map(result => result.textContent).join()");
+      assertThat(shown).contains(document.path("answer").asText(), document.path("subject").asText());
+      document.path("notes").forEach(note -> assertThat(shown).contains(Screen.withFlags(note.asText())));
+      document.path("findings").findValues("cells").forEach(cells -> cells.forEach(cell -> assertThat(shown).contains(cell.asText())));
+      result.path("warnings").forEach(warning -> assertThat(shown).contains(Screen.withFlags(warning.path("message").asText())));
+      document.findValues("panels").forEach(panels -> assertThat(shown).contains(panels.path(0).path("title").asText()));
       assertThat(page.problems()).isEmpty();
     }
   }

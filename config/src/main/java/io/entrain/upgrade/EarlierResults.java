@@ -93,6 +93,28 @@ public final class EarlierResults {
     });
   }
 
+  /**
+   * The document in a stored result. One that was stored before 0.9.0 has none, and gets one whose only notes are its warnings.
+   *
+   * @param shownElsewhere kinds of warnings that become no notes
+   */
+  public static JsonNode document(JsonNode stored, String... shownElsewhere) {
+    if (stored.hasNonNull("document")) {
+      return stored.path("document");
+    }
+    ObjectNode document = JsonNodeFactory.instance.objectNode().put("answer", "").put("subject", "");
+    ObjectNode findings = document.putObject("findings").put("title", "");
+    List.of("header", "rows", "text").forEach(findings::putArray);
+    List.of("notes", "details", "next", "figures").forEach(document::putArray);
+    for (JsonNode warning : stored.findParents("kind")) {
+      String kind = warning.path("kind").asText();
+      if (!kind.equals("run") && !List.of(shownElsewhere).contains(kind)) {
+        document.withArrayProperty("notes").add(warning.path("message"));
+      }
+    }
+    return document;
+  }
+
   private static String directoryName(JsonNode score) {
     return "fold" + score.path("fold").asInt() + "-seed" + score.path("seed").asLong();
   }

@@ -126,7 +126,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   /** The table of a perturbation of all fits of a cross-validation. */
   public static ResultFiles perturbationOfFolds(String name) {
-    return NONE.file(name + "-folds.csv", table("perturbation,group,fold"));
+    return NONE.file(name + "-folds.csv", table("perturbation,group,fold"))
+        .file(name + "-folds.json", json("format_version", "document"));
   }
 
   /** Results that consist of one file. */

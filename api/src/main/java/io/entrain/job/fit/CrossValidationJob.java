@@ -1,5 +1,6 @@
 package io.entrain.job.fit;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.comparison.Ablation;
@@ -40,6 +41,7 @@ import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.FitChoices;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
+import io.entrain.result.Document;
 import io.entrain.table.FoldMeans;
 import io.entrain.table.FoldTables;
 import java.nio.file.Files;
@@ -83,10 +85,17 @@ public final class CrossValidationJob {
    * @param denoisedBaseline the same for the denoised estimate from the training trials
    * @param denoisedDifference the same for the networks minus this baseline
    * @param warnings those of the fits, each kind of message once
+   * @param subject describes the recording and the folds
    */
   public record Result(
       boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, Estimate denoisedBaseline,
-      Estimate denoisedDifference, List<Path> files, List<Warning> warnings) {
+      Estimate denoisedDifference, List<Path> files, List<Warning> warnings, @JsonIgnore String subject) {
+
+    /** Null unless the cross-validation is complete. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public @Nullable Document document() {
+      return complete ? CrossValidationDocument.of(this) : null;
+    }
     /** The mean over the fits of their scores with cut synapses; null unless all of them have these. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public @Nullable Ablation ablation() {
@@ -101,7 +110,12 @@ public final class CrossValidationJob {
   }
 
   /** The cross-validation begins. */
-  public record Started(FitJob.Started recording, int folds, int seeds) implements JobEvent {}
+  public record Started(FitJob.Started recording, int folds, int seeds) implements JobEvent {
+
+    public String description() {
+      return "%s; %d folds%s".formatted(recording.description(), folds, seeds == 1 ? "" : ", " + seeds + " seeds");
+    }
+  }
 
   /** A fit is complete. */
   public record FitEnded(FoldScore score) implements JobEvent {}
@@ -170,8 +184,7 @@ public final class CrossValidationJob {
     Refits.begin(
         stored, Fit::directory, fit -> FoldOutcome.stored(fit, plan.spec().loops).isPresent(),
         notice -> reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, notice));
-    reporter.report(
-        new Started(new FitJob.Started(session, TrialEvents.describe(request.recording, session)), plan.folds(), plan.seeds()));
+    reporter.report(started(plan));
     plan.fits(directory).forEach(fit -> outcome(fit, plan).ifPresent(outcome -> reporter.report(new FitEnded(outcome.score()))));
     try {
       return complete(plan);
@@ -182,6 +195,11 @@ public final class CrossValidationJob {
       }
       throw e;
     }
+  }
+
+  private Started started(CrossValidationPlan plan) {
+    Session session = recording.session();
+    return new Started(new FitJob.Started(session, TrialEvents.describe(request.recording, session)), plan.folds(), plan.seeds());
   }
 
   /** Makes the fits that are missing, and writes the tables. */
@@ -319,7 +337,7 @@ public final class CrossValidationJob {
     boolean complete = fits.size() == plan.folds() * plan.seeds();
     return new Result(
         complete, scores, means.explained(), means.baseline(), means.difference(), means.denoisedBaseline(), means.denoisedDifference(),
-        complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings());
+        complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings(), started(plan).description());
   }
 
   /** The fits as tasks for a cluster. */

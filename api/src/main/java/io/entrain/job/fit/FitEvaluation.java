@@ -42,6 +42,7 @@ import io.entrain.recording.TrialEvents;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.request.TestRequest;
+import io.entrain.result.Document;
 import io.entrain.training.TestOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ record FitEvaluation(
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      @Nullable Ablation ablation, List<Warning> warnings, ResultInputs inputs) {}
+      @Nullable Ablation ablation, List<Warning> warnings, ResultInputs inputs, Document document) {}
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
@@ -73,7 +74,7 @@ record FitEvaluation(
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        scored.ablation().orElse(null), reporter.warnings(), inputs(scored));
+        scored.ablation().orElse(null), reporter.warnings(), inputs(scored), FitDocument.of(scored, reporter.warnings()));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
@@ -151,7 +152,8 @@ record FitEvaluation(
     Optional<Ablation> ablation = Ablation.read(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)).filter(_ -> repeated)
         .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
     boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();
-    return new FitJob.Evaluation(loop, comparison, verdict, ablation, trials, determined, alignment.isPresent(), generated, files);
+    FitJob.Started recorded = new FitJob.Started(recording.session(), trials);
+    return new FitJob.Evaluation(loop, comparison, verdict, ablation, recorded, determined, alignment.isPresent(), generated, files);
   }
 
   private FitVerdict verdict(CompareJob.Result compared, FitMethod method, Optional<String> alignment) {

@@ -24,6 +24,7 @@ import io.entrain.recording.RecordedTrials;
 import io.entrain.recording.SessionPart;
 import io.entrain.recording.TrialEvents;
 import io.entrain.request.FitRequest;
+import io.entrain.result.Document;
 import io.entrain.simulation.Backend;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,12 @@ public final class FitJob {
    *
    * @param evaluation empty if training was stopped; the same request continues it
    */
-  public record Result(Optional<Evaluation> evaluation, List<Warning> warnings) {}
+  public record Result(Optional<Evaluation> evaluation, List<Warning> warnings) {
+
+    public Optional<Document> document() {
+      return evaluation.map(scored -> FitDocument.of(scored, warnings));
+    }
+  }
 
   /**
    * How good the fitted network is.
@@ -51,7 +57,7 @@ public final class FitJob {
    * @param comparison empty if the recording has mean rates only
    * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
    * @param ablation where the responses come from; empty if the network has no score
-   * @param trials what is known of the recorded trials
+   * @param recording what is known of the recorded trials
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
    * @param generatesActivity whether the network has only brief pulses as inputs
@@ -62,7 +68,7 @@ public final class FitJob {
       Optional<CompareJob.Result> comparison,
       Optional<FitVerdict> verdict,
       Optional<Ablation> ablation,
-      RecordedTrials trials,
+      Started recording,
       boolean determined,
       boolean misaligned,
       boolean generatesActivity,
@@ -70,6 +76,11 @@ public final class FitJob {
 
   /** The fit begins, with this recording. */
   public record Started(Session session, RecordedTrials trials) implements JobEvent {
+    /** Such as {@code 100 units (A 50, B 50), 2 conditions, -0.3 to 1 s from cue}. */
+    public String description() {
+      return FitDocument.recording(this);
+    }
+
     /** The number of sessions that the recording pools. */
     public int sessions() {
       return SessionPart.of(session).size();

@@ -1,10 +1,13 @@
 package io.entrain.job.fit;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.UnitNames;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.LearnedRecording;
@@ -25,6 +28,7 @@ import io.entrain.provenance.NetworkReleases;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.request.OptionGroup;
 import io.entrain.request.PerturbRequest;
+import io.entrain.result.Document;
 import io.entrain.table.FoldTables;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
@@ -46,7 +50,13 @@ public final class PerturbFoldsJob {
    */
   public record Result(
       List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,
-      @JsonIgnore UnitNames units) {}
+      @JsonIgnore UnitNames units) {
+
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public Document document() {
+      return PerturbFoldsDocument.of(this);
+    }
+  }
 
   /**
    * The {@link Recovery} after a perturbation in each fit.
@@ -54,6 +64,9 @@ public final class PerturbFoldsJob {
    * @param draws the recoveries for random sets of neurons, fit after fit; empty unless a percentage of the neurons is perturbed
    */
   public record Recoveries(String perturbation, List<Estimate> fits, List<Double> draws) {}
+
+  /** What is stored beside the table of a perturbation. */
+  private record Stored(int formatVersion, Document document) {}
 
   private PerturbFoldsJob() {}
 
@@ -97,29 +110,43 @@ public final class PerturbFoldsJob {
       results.add(PerturbJob.run(in(fit.directory(), request), recording, choices, reporter.context().with(progress)));
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
+    return combine(directory, fits, choices, results, reporter.warnings());
+  }
+
+  /** Collects the effects of each perturbation from the results of the fits, and stores them. */
+  private static Result combine(
+      Path directory, List<Fit> fits, List<PerturbationChoice> choices, List<PerturbJob.Result> results, List<Warning> allWarnings) {
+    UnitNames units = UnitNames.in(fits.getFirst().directory());
     List<FoldEffects> effects = new ArrayList<>();
     List<Recoveries> recoveries = new ArrayList<>();
     List<UnitAgreement> agreements = new ArrayList<>();
     List<Path> files = new ArrayList<>();
     for (int index = 0; index < choices.size(); index++) {
       List<PerturbationResults> ofFits = new ArrayList<>();
+      List<List<Warning>> warnings = new ArrayList<>();
       List<FoldEffects.InFit> inFits = new ArrayList<>();
       for (int i = 0; i < fits.size(); i++) {
         Fit fit = fits.get(i);
         PerturbJob.Effect effect = results.get(i).effects().get(index);
         WeightsId weights = effect.results().weights();
         ofFits.add(effect.results());
+        warnings.add(Stream.concat(effect.caveats().stream(), effect.warnings().stream()).toList());
         for (EffectVerdict each : effect.verdicts()) {
           inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
         }
       }
       List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
+      Path table = FoldTables.writeEffects(groups, choices.get(index), directory);
+      Result own = new Result(
+          groups, recoveries(ofFits).stream().toList(), UnitAgreement.of(ofFits).stream().toList(), List.of(table),
+          CrossValidationPlan.merge(fits, warnings), units);
+      AtomicFile.writeText(FoldTables.documentFile(table), Json.pretty(Json.of(new Stored(1, own.document()))) + "\n");
       effects.addAll(groups);
-      recoveries(ofFits).ifPresent(recoveries::add);
-      UnitAgreement.of(ofFits).ifPresent(agreements::add);
-      files.add(FoldTables.writeEffects(groups, choices.get(index), directory));
+      recoveries.addAll(own.recovery);
+      agreements.addAll(own.agreement);
+      files.add(table);
     }
-    return new Result(effects, recoveries, agreements, files, reporter.warnings(), UnitNames.in(folders.getFirst()));
+    return new Result(effects, recoveries, agreements, files, allWarnings, units);
   }
 
   private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {

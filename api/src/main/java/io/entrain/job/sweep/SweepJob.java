@@ -27,6 +27,7 @@ import io.entrain.provenance.StoredDesign;
 import io.entrain.provenance.StoredNetwork;
 import io.entrain.request.InitSources;
 import io.entrain.request.SweepRequest;
+import io.entrain.result.Document;
 import io.entrain.sweep.Combination;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.Sweep;
@@ -44,7 +45,12 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
 public final class SweepJob implements SweepListener {
   /** What became of each network, and the tables that say so. */
-  public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {}
+  public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {
+
+    public Document document() {
+      return SweepDocument.of(this);
+    }
+  }
 
   /** The sweep begins. {@code reused}: the networks that an earlier sweep has completed. */
   public record Started(Path folder, int networks, List<Combination> reused) implements JobEvent {}

@@ -1,6 +1,5 @@
 package io.entrain.cli.command;
 
-import io.entrain.cli.output.BriefResult;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.FitOutput;
 import io.entrain.cli.output.Screen;
@@ -25,8 +24,10 @@ import io.entrain.request.InitRequest;
 import io.entrain.request.InitSources;
 import io.entrain.request.ReportRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.result.Document;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,16 +63,14 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     }
     try (TestOutput console = new TestOutput(screen, format)) {
       TestJob.Result test = TestJob.run(TestRequest.of(directory, TEST_TRIALS), console.context(threads));
-      console.print(test);
       printFigures(test.results());
+      screen.line("");
+      Document document = test.document().withSubject("The targets of the 1000 spiking neurons are sinusoids with different phases.");
+      Map<String, Object> links = new LinkedHashMap<>();
+      links.put("Next", Screen.program() + " quickstart --recording");
+      links.put("Figures", directory);
+      console.show(document, directory, links);
       printNextSteps();
-      screen.brief(() -> {
-        BriefResult brief = console.brief(test.results());
-        brief.subject("The targets of the 1000 spiking neurons are sinusoids with different phases.");
-        brief.link("Next", Screen.program() + " quickstart --recording");
-        brief.link("Figures", directory);
-        return brief;
-      });
     }
     return ExitCode.OK;
   }
@@ -106,21 +105,19 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
     FitRequest request = FitRequest.of(network, session, new FitSpec().withLoops(loops).withSeed(SEED));
     try (FitOutput console = new FitOutput(screen, command, network, format)) {
       FitJob.Result result = FitJob.run(request, console.context(threads));
-      console.print(result);
-      if (result.evaluation().isEmpty()) {
+      Optional<Document> document = result.document();
+      if (document.isEmpty()) {
         return ExitCode.INTERRUPTED;
       }
       Path report = ReportJob.run(ReportRequest.of(network), console.context(threads)).file();
-      screen.line("Report  " + report);
+      String silence = "--silence %s --from %s --to %s"
+          .formatted(SafeText.shellWord(ExampleSession.LIGHT.units()), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());
+      String subject = "In this synthetic recording, area A drives area B. It has " + document.get().subject();
+      console.print(document.get().withSubject(subject).withNext(List.of(new Document.Step("Next", "perturb", silence))), Map.of("Report", report));
       screen.line("");
-      String silence = console.silenceCommand(ExampleSession.LIGHT.units(), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());
-      String inspect = Screen.program() + " inspect MY-RECORDING";
-      screen.line("In this recording, area A drives area B, and light silences A in some trials. Silence A, and see how far B follows:");
-      screen.line("  " + silence);
+      screen.line("Light silences A in some recorded trials. The next command silences A in the network, and shows how far B follows.");
       screen.line("For your own recording, begin with what Entrain reads from it:");
-      screen.line("  " + inspect);
-      String origin = "In this synthetic recording, area A drives area B. It has ";
-      console.printBrief(result.evaluation().get(), origin, report, Optional.of(silence));
+      screen.line("  " + Screen.program() + " inspect MY-RECORDING");
     }
     return ExitCode.OK;
   }

@@ -71,7 +71,7 @@ public final class ConvertOutput extends JobConsole {
     show("units", conversion.unitChoice(), conversion::unitName);
     show("trials", conversion.trialChoice(), trial -> Integer.toString(trial + 1));
     ConvertedRecording result = conversion.result();
-    TextTable table = new TextTable("task #", "trials", "mean rate (Hz)", "condition");
+    TextTable table = new TextTable("number", "trials", "mean rate (Hz)", "condition");
     for (int task = 0; task < result.rates().size(); task++) {
       double sum = 0;
       for (float rate : result.rates().get(task)) {

@@ -5,8 +5,8 @@ import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.figure.ComparisonFigures;
 import io.entrain.files.DerivedFiles;
-import io.entrain.files.SafeText;
 import io.entrain.job.CompareJob;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.InitJob;
@@ -20,16 +20,18 @@ import io.entrain.parallel.JobExecutor;
 import io.entrain.parallel.Parallel;
 import io.entrain.plot.DirectoryFigures;
 import io.entrain.plot.Format;
-import io.entrain.recording.ConvertedRecording.Timing;
+import io.entrain.result.Document;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the stages of a fit, then its {@link FitSummary}, its files, and what to do next. */
+/** Shows the stages and the result of {@code fit}. */
 public final class FitOutput extends TrainOutput {
   /** The log that has all lines if the result is brief. */
   private static final String LOG = "fit.log";
@@ -55,7 +57,7 @@ public final class FitOutput extends TrainOutput {
       @Nullable Ablation ablation,
       List<StimulationScore> stimulations,
       List<Path> files,
-      List<Warning> warnings) {}
+      List<Warning> warnings, @Nullable Document document) {}
 
   private final Path directory;
   private final Format format;
@@ -67,8 +69,7 @@ public final class FitOutput extends TrainOutput {
   private CompletableFuture<Void> firstFigures = CompletableFuture.completedFuture(null);
   private CompletableFuture<Optional<Path>> typicalNeurons = CompletableFuture.completedFuture(Optional.empty());
   private @Nullable TestResults tested;
-  private FitJob.@Nullable Started started;
-  private Optional<Path> figure = Optional.empty();
+  private boolean drawsTest;
   private int stage;
   private long stageBeganNs = System.nanoTime();
   private boolean stoppedEarly;
@@ -79,6 +80,7 @@ public final class FitOutput extends TrainOutput {
     this.directory = directory;
     this.format = format;
     figures = new DerivedFiles(message -> screen.notice(message + " So may other figures; the same command draws them again."));
+    holdWarnings();
   }
 
   @Override
@@ -87,10 +89,7 @@ public final class FitOutput extends TrainOutput {
       screen.logTo(directory.resolve(LOG));
     }
     switch (event) {
-      case FitJob.Started recording -> {
-        started = recording;
-        screen.text("Recording: " + FitSummary.recording(recording));
-      }
+      case FitJob.Started recording -> screen.text("Recording: " + recording.description());
       case InitJob.ParametersCreated(Path file, String description, List<String> events) -> {
         screen.detail("created " + file + " " + description);
         events.forEach(line -> screen.text(Screen.withFlags(line)));
@@ -124,9 +123,9 @@ public final class FitOutput extends TrainOutput {
       case CompareJob.Result result -> {
         printStage("Compared them with the recording");
         drawTest();
-        CompareOutput.print(result, this);
         drawing.finish(warmUp); // if this machine cannot draw, only the first attempt says why
-        figures.write(() -> CompareOutput.draw(result, format, this));
+        figures.write(() -> printFiles(draw(ComparisonFigures.of(result.results()), result.folder())));
+        printFiles(result.files());
       }
       default -> super.report(event);
     }
@@ -141,6 +140,7 @@ public final class FitOutput extends TrainOutput {
   /** Begins to draw the figures of the test that show the held-out trials, which are known after the comparison. */
   private void drawTest() {
     TestResults results = Objects.requireNonNull(tested);
+    drawsTest = true;
     typicalNeurons =
         firstFigures.thenApplyAsync(_ -> figures.written(() -> DirectoryFigures.drawAfterComparison(results, directory, format)), drawing);
   }
@@ -151,65 +151,10 @@ public final class FitOutput extends TrainOutput {
     super.stoppedEarly(why);
   }
 
-  /** Warnings about the connectivity and the score wait for the summary. */
-  @Override
-  void show(Warning warning) {
-    switch (warning.kind()) {
-      case UNDETERMINED_WEIGHTS, WRONG_RATES, FAILED_FIT -> {}
-      case COUPLINGS -> screen.detail("note: " + Screen.withFlags(warning.message()));
-      default -> super.show(warning);
-    }
-  }
-
-  /** Prints the result, and what to do next. */
   void printAll(FitJob.Result result) {
-    print(result);
-    result.evaluation().ifPresent(evaluation -> {
-      printNextStep(evaluation, result.warnings());
-      boolean failed = FitSummary.first(result.warnings(), Warning.Kind.FAILED_FIT).isPresent();
-      Optional<String> next = evaluation.generatesActivity()
-          ? Optional.of(recoveryCommand())
-          : Optional.of(silenceCommand("10%", evaluation)).filter(_ -> evaluation.determined() && !evaluation.misaligned());
-      printBrief(evaluation, "", reportCommand(), next.filter(_ -> !failed));
-    });
-  }
-
-  /**
-   * Prints the brief form of the result, if that is wanted.
-   *
-   * @param origin what precedes the description of the recording
-   * @param report its file, or the command that writes it
-   * @param next the command to try next
-   */
-  public void printBrief(FitJob.Evaluation evaluation, String origin, Object report, Optional<String> next) {
-    screen.brief(() -> {
-      BriefResult brief = FitBrief.of(evaluation, origin + FitSummary.recording(Objects.requireNonNull(started)), takeUnseen());
-      next.ifPresent(command -> brief.link("Next", command));
-      brief.link("Report", report);
-      figure.ifPresent(file -> brief.link("Figure", file));
-      return brief;
-    });
-  }
-
-  /** The command that silences half of a network for up to 400 ms, which its synapses cannot bridge, and leaves it time to recover. */
-  private String recoveryCommand() {
-    Timing timing = Objects.requireNonNull(started).session().timing();
-    long lengthMs = Math.round(1000 * timing.rows() * timing.binWidthS());
-    long startMs = Math.round(1000 * timing.startS());
-    long eventMs = startMs < 0 && -startMs <= lengthMs / 2 ? 0 : startMs;
-    long leftMs = startMs + lengthMs - eventMs;
-    return "%s perturb %s --silence 50%% --from %dms --to %dms".formatted(
-        Screen.program(), SafeText.shellWord(directory), eventMs + Math.min(100, leftMs / 4), eventMs + Math.min(500, leftMs / 2));
-  }
-
-  private String reportCommand() {
-    return Screen.program() + " report " + SafeText.shellWord(directory);
-  }
-
-  public void print(FitJob.Result result) {
-    endStep();
+    Optional<Document> document = result.document();
+    document.ifPresent(complete -> print(complete, Map.of()));
     Optional<FitJob.Evaluation> evaluation = result.evaluation();
-    evaluation.ifPresent(scored -> printSummary(scored, result.warnings()));
     Optional<CompareJob.Result> comparison = evaluation.flatMap(FitJob.Evaluation::comparison);
     Optional<ComparisonResults> results = comparison.map(CompareJob.Result::results);
     screen.result(
@@ -220,47 +165,20 @@ public final class FitOutput extends TrainOutput {
             results.map(ComparisonResults::sessions).orElse(List.of()), results.flatMap(ComparisonResults::variability).orElse(null),
             evaluation.flatMap(FitJob.Evaluation::verdict).orElse(null), evaluation.flatMap(FitJob.Evaluation::ablation).orElse(null),
             results.map(ComparisonResults::stimulationScores).orElse(List.of()), evaluation.map(FitJob.Evaluation::files).orElse(List.of()),
-            result.warnings()));
+            result.warnings(),
+            document.orElse(null)));
   }
 
-  private void printSummary(FitJob.Evaluation evaluation, List<Warning> warnings) {
-    if (evaluation.comparison().isEmpty()) {
+  /** Waits for the figures, and prints the result. {@code links}: as in {@link #show}. */
+  public void print(Document document, Map<String, ?> links) {
+    if (!drawsTest) {
       drawTest();
     }
-    figure = during("drawing figures", () -> drawing.finish(typicalNeurons));
-    screen.detail("selected checkpoint, which other commands use by default: loop " + evaluation.loop());
-    FitSummary.print(evaluation, warnings, screen);
+    Map<String, Object> all = new LinkedHashMap<>(links);
+    during("drawing figures", () -> drawing.finish(typicalNeurons)).ifPresent(file -> all.put("Figure", file));
+    figures.write(() -> printFiles(draw(document.files(), directory)));
     screen.line("");
-    figure.ifPresent(file -> screen.line("Figure  " + file));
-  }
-
-  /** Names the command for the report. Suggests a perturbation, if the weights predict single trials. */
-  private void printNextStep(FitJob.Evaluation evaluation, List<Warning> warnings) {
-    screen.line("Report  " + reportCommand());
-    screen.line("");
-    Optional<Warning> failure = FitSummary.first(warnings, Warning.Kind.FAILED_FIT);
-    if (failure.isPresent()) {
-      screen.text(failure.get().message());
-    } else if (evaluation.determined() && evaluation.misaligned()) {
-      screen.text("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
-    } else if (evaluation.determined()) {
-      screen.line("Next, silence some neurons in the network:");
-      screen.line("  " + silenceCommand("10%", evaluation));
-    } else {
-      screen.line("Next, look at the figure and the report.");
-    }
-  }
-
-  /** The command that silences some neurons soon after the event that the trials are aligned to. */
-  private String silenceCommand(String neurons, FitJob.Evaluation evaluation) {
-    String event = evaluation.trials().names().getFirst();
-    return silenceCommand(neurons, event + "+200ms", event + "+400ms");
-  }
-
-  public String silenceCommand(String neurons, String from, String to) {
-    return "%s perturb %s --silence %s --from %s --to %s%s".formatted(
-        Screen.program(), SafeText.shellWord(directory), SafeText.shellWord(neurons), from, to,
-        format == Format.PDF ? "" : " --format " + format.extension());
+    show(document, directory, all);
   }
 
   @Override

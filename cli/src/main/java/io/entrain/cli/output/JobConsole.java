@@ -6,6 +6,7 @@ import io.entrain.cluster.training.ActorTrainer;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
+import io.entrain.files.SafeText;
 import io.entrain.initialisation.InitReport;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -15,8 +16,11 @@ import io.entrain.job.Warning;
 import io.entrain.output.OutputCheck;
 import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
+import io.entrain.result.Attachment;
+import io.entrain.result.Document;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,15 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows what a job reports: its progress, its warnings, and the steps that several commands have in common. Subclasses print the rest.
- * Warnings about the course of a job go to standard error at once. The others follow the text of the step that they belong to.
+ * Warnings about the course of a job go to standard error at once. The others follow the text of their step, or are notes of the result.
  */
 public class JobConsole implements JobListener, AutoCloseable {
   public final Screen screen;
   private final ProgressDisplay progress;
   private final OutputCheck outputs;
   private final List<Warning> pending = new ArrayList<>();
-  /** The warnings that only the log has so far, because the result is brief. */
-  private final List<Warning> unseen = new ArrayList<>();
+  private final @Nullable Format figures;
+  private boolean holdsWarnings;
   private @Nullable StopSignal stop;
 
   public JobConsole(Screen screen) {
@@ -44,6 +48,7 @@ public class JobConsole implements JobListener, AutoCloseable {
   /** {@code figures}: the format in which the results are drawn; null: they are not. */
   public JobConsole(Screen screen, @Nullable Format figures) {
     this.screen = screen;
+    this.figures = figures;
     progress = new ProgressDisplay(screen);
     outputs = figures == null ? OutputCheck.PLAIN : FigureFiles.check(figures);
   }
@@ -75,38 +80,62 @@ public class JobConsole implements JobListener, AutoCloseable {
       screen.notice(Screen.withFlags(warning.message()));
       return;
     }
-    pending.add(warning);
-    if (screen.isBrief() && (warning.kind() == Warning.Kind.SILENT_NETWORK || warning.kind() == Warning.Kind.SYNCHRONY)) {
+    if ((holdsWarnings || screen.isBrief()) && (warning.kind() == Warning.Kind.SILENT_NETWORK || warning.kind() == Warning.Kind.SYNCHRONY)) {
       screen.notice(Screen.withFlags(warning.message())); // nobody should wait for the end of such a training
-    } else if (screen.isBrief()) {
-      unseen.add(warning);
+    } else {
+      pending.add(warning);
     }
   }
 
-  /** Returns the warnings that a brief result must account for. Otherwise they are printed when this console is closed. */
-  public final synchronized List<Warning> takeUnseen() {
-    List<Warning> taken = List.copyOf(unseen);
-    unseen.clear();
-    return taken;
+  /** Keeps warnings for the notes of the result. If the job ends without one, they are printed when this console is closed. */
+  final synchronized void holdWarnings() {
+    holdsWarnings = true;
   }
 
   /** Removes the progress bar, and prints the warnings that have waited for the text of their step. */
   final synchronized void endStep() {
     progress.close();
-    pending.forEach(this::show);
-    pending.clear();
+    if (!holdsWarnings && !screen.isBrief()) {
+      pending.forEach(this::show);
+      pending.clear();
+    }
   }
 
   /** Prints a warning that has waited for the text of its step. */
   void show(Warning warning) {
-    String message = Screen.withFlags(warning.message());
-    switch (warning.kind()) {
-      case NOT_COMPARED, LOW_VARIABILITY, WRONG_RATES, UNDETERMINED_WEIGHTS, BUILT_IN_RECOVERY, NO_RECOVERY, UNTRAINED_INPUT,
-          DOUBTED_RECOVERY ->
-          screen.text(message);
-      case DOUBTED_EFFECT -> {} // the table of effects says it
-      default -> screen.text("note: " + message);
+    screen.text((warning.kind() == Warning.Kind.UNDETERMINED_WEIGHTS ? "" : "note: ") + Screen.withFlags(warning.message()));
+  }
+
+  /**
+   * Prints a result, which has the warnings of its job.
+   *
+   * @param directory the one that its next steps are for
+   * @param links further paths or commands, by their labels
+   */
+  public final synchronized void show(Document document, Path directory, Map<String, ?> links) {
+    progress.close();
+    pending.clear();
+    Map<String, Object> all = new LinkedHashMap<>();
+    for (Document.Step step : document.next()) {
+      boolean keepsFormat = step.command().equals("perturb") && figures != null && figures != Format.PDF;
+      String options = step.options() + (keepsFormat ? " --format " + figures.extension() : "");
+      all.put(step.label(), String.join(" ", Screen.program(), step.command(), SafeText.shellWord(directory), options).stripTrailing());
     }
+    all.putAll(links);
+    screen.show(document, all);
+  }
+
+  /** Whether results are drawn. */
+  final boolean draws() {
+    return figures != null;
+  }
+
+  /** Writes figures and their tables into a folder, if results are drawn, and returns the files. */
+  final List<Path> draw(List<Attachment> files, Path folder) {
+    Format format = figures;
+    return format == null || files.isEmpty()
+        ? List.of()
+        : during("drawing figures", () -> FigureFiles.write(files, folder, format));
   }
 
   /** Takes a step that is no part of a job, such as drawing, and says meanwhile what it does. */
@@ -179,12 +208,19 @@ public class JobConsole implements JobListener, AutoCloseable {
     return Json.of(fields).setAll(Json.of(Map.of("warnings", warnings)));
   }
 
+  /** Prints a result that has several objects in JSON. Each gets the warnings, and the first one the document. */
+  final void printJson(List<?> objects, List<Warning> warnings, Document document) {
+    for (int index = 0; index < objects.size(); index++) {
+      ObjectNode json = json(objects.get(index), warnings);
+      screen.result(index == 0 ? json.set(Document.FIELD, Json.of(document)) : json);
+    }
+  }
+
   @Override
-  public void close() {
+  public synchronized void close() {
     handleSignals(false);
     endStep();
-    if (screen.isBrief()) {
-      takeUnseen().forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
-    }
+    pending.forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
+    pending.clear();
   }
 }

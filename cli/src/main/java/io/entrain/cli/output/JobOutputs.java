@@ -92,21 +92,20 @@ public final class JobOutputs implements JobOutput.Provider {
       }
       case SweepRequest sweep -> new Shown<>(
           new SweepOutput(screen, false, Format.parse(sweep.format)), context -> SweepJob.run(sweep, context),
-          (console, result) -> console.print(result, Format.parse(sweep.format)));
+          SweepOutput::print);
       case TestRequest test -> new Shown<>(
           new TestOutput(screen, figures), context -> TestJob.run(test, context),
           (console, result) -> console.printAll(result, test.directory, figures));
       case PerturbRequest perturb when DirectoryIdentity.of(perturb.directory) instanceof DirectoryIdentity.Study -> new Shown<>(
-          new CrossValidationOutput(screen, perturb.directory), context -> PerturbFoldsJob.run(perturb, context),
-          CrossValidationOutput::print);
+          new VerdictOutput(screen, perturb.directory, null), context -> PerturbFoldsJob.run(perturb, context), VerdictOutput::print);
       case PerturbRequest perturb -> new Shown<>(
-          new VerdictOutput(screen, perturb.directory, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::printBrief);
+          new VerdictOutput(screen, perturb.directory, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::print);
       case CompareRequest compare when figures != null -> new Shown<>(
-          new JobConsole(screen, figures), context -> CompareJob.run(compare, context),
-          (console, result) -> CompareOutput.printAll(result, figures, console));
+          new CompareOutput(screen, figures), context -> CompareJob.run(compare, context),
+          CompareOutput::print);
       case CompareRequest compare -> new Shown<>(
-          new JobConsole(screen), context -> CompareRatesJob.run(compare.directory, compare.binMs, context),
-          (_, result) -> CompareOutput.print(result, screen));
+          new CompareOutput(screen, null), context -> CompareRatesJob.run(compare.directory, compare.binMs, context),
+          CompareOutput::print);
       case AnalyseRequest analyse -> new Shown<>(
           new AnalyseOutput(screen, Format.parse(analyse.format)), context -> AnalyseJob.run(analyse, context), AnalyseOutput::print);
       case ConvertRequest convert -> new Shown<>(

@@ -2,8 +2,8 @@ package io.entrain.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.metrics.CountCorrelations;
 import io.entrain.metrics.Validation;
+import io.entrain.result.Words;
 import io.entrain.training.LoopSummary;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,11 +110,11 @@ public final class RunText {
     return String.format(Locale.ROOT, "%dd%02dh", seconds / 86_400, seconds / 3600 % 24);
   }
 
-  /** The last correlation of each task and their mean, such as {@code task 1: 0.52000, task 2: 0.34000, mean: 0.43000}. */
+  /** The last correlation of each task and their mean, such as {@code condition 1: 0.52000, condition 2: 0.34000, mean: 0.43000}. */
   public static String correlations(TaskCorrelations correlations) {
     String tasks =
         IntStream.range(0, correlations.tasks())
-            .mapToObj(task -> "task " + (task + 1) + ": " + correlation(correlations.of(task)))
+            .mapToObj(task -> "condition " + (task + 1) + ": " + correlation(correlations.of(task)))
             .collect(Collectors.joining(", "));
     return tasks + ", mean: " + correlation(correlations.mean());
   }
@@ -127,29 +127,8 @@ public final class RunText {
         : correlations(new TaskCorrelations(tasks.valueStream().map(each -> each.isNumber() ? each.asDouble() : Double.NaN).toList()));
   }
 
-  /** Means over pairs of neurons. If all neurons have the same inputs, there is only one. */
-  public static String correlations(CountCorrelations counts) {
-    return "mean " + number("%.3f", counts.within()) + " between neurons with the same plastic inputs"
-        + (Double.isNaN(counts.across()) ? "" : ", " + number("%.3f", counts.across()) + " between others");
-  }
-
   private static String correlation(double value) {
-    return number("%.5f", value);
-  }
-
-  /** A number, or {@code -} if there is none. */
-  static String number(String format, double value) {
-    return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, format, value);
-  }
-
-  /** A number, followed by its standard error with the same decimals if that is known. */
-  static String withError(String format, double value, double error) {
-    return number(format, value) + (Double.isNaN(error) ? "" : " \u00b1 " + number(format.replace("+", ""), error));
-  }
-
-  /** A fraction in per cent with one decimal, and with its standard error if that is known. */
-  static String percent(double share, double error) {
-    return withError("%.1f", 100 * share, 100 * error) + " %";
+    return Words.number("%.5f", value);
   }
 
   private static String number(double value) {
@@ -158,7 +137,7 @@ public final class RunText {
 
   /** Header of the table that training prints. Its lines are those of {@link #loop}. {@code validated}: with columns for validation. */
   public static String loopHeader(boolean validated) {
-    return "loop #   task #   elapsed time (s)   firing rate (Hz)   correlation"
+    return "loop #   condition   elapsed time (s)   firing rate (Hz)   correlation"
         + (validated ? "   validation   mean of trials   explained" : "")
         + "   digest of weights";
   }
@@ -220,6 +199,6 @@ public final class RunText {
 
   private static String loop(int loop, int task, double elapsedSeconds, double rateHz, String measures, String digest) {
     return String.format(
-        Locale.ROOT, "%6d   %6d   %16.5f   %16.5f   %s   %s", loop, task, elapsedSeconds, rateHz, measures, digest);
+        Locale.ROOT, "%6d   %9d   %16.5f   %16.5f   %s   %s", loop, task, elapsedSeconds, rateHz, measures, digest);
   }
 }

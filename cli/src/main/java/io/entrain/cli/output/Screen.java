@@ -5,6 +5,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.OptionNames;
+import io.entrain.result.Document;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -12,17 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Standard output and error of a long-running command. On a terminal, a progress bar can be shown below the lines; it moves down when a
  * line is printed. If the user wants JSON, standard output has only results, one object a line. If the user wants a
- * {@link BriefResult}, standard output has only that, and the lines go to a log. Thread-safe.
+ * brief result, standard output has only that, and the lines go to a log. Thread-safe.
  */
 public final class Screen {
   /** Beginning of lines that show the progress. */
@@ -171,12 +172,13 @@ public final class Screen {
     unlogged.clear();
   }
 
-  /** Prints a result, and where its details are, if the user wants the brief form. */
-  public synchronized void brief(Supplier<BriefResult> result) {
+  /** Prints a result. If the user wants the brief form, the long one goes to the log, to which the brief one then points. */
+  synchronized void show(Document document, Map<String, Object> links) {
+    new DocumentText(document, links).printLong(this);
     if (brief) {
-      BriefResult shown = result.get();
-      shown.link("Details", Objects.requireNonNull(log));
-      shown.lines(styled).forEach(line -> print(out, line));
+      Map<String, Object> withLog = new LinkedHashMap<>(links);
+      withLog.put("Details", Objects.requireNonNull(log));
+      new DocumentText(document, withLog).brief(styled).forEach(line -> print(out, line));
     }
   }
 

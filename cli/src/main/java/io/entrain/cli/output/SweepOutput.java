@@ -3,15 +3,11 @@ package io.entrain.cli.output;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.plot.FigureFiles;
 import io.entrain.plot.Format;
-import io.entrain.result.Attachment;
+import io.entrain.result.Document;
 import io.entrain.sweep.Combination;
-import io.entrain.sweep.KindSummary;
 import io.entrain.sweep.NetworkResult;
 import io.entrain.sweep.NetworkResult.State;
-import io.entrain.sweep.SweepFigure;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +28,7 @@ public final class SweepOutput extends JobConsole {
   public SweepOutput(Screen screen, boolean initialiseOnly, Format format) {
     super(screen, format);
     this.initialiseOnly = initialiseOnly;
+    holdWarnings();
   }
 
   /** A sweep trains without actors, which would have to be started for each network. */
@@ -83,14 +80,14 @@ public final class SweepOutput extends JobConsole {
   }
 
   /** Prints and draws the results. */
-  void print(SweepJob.Result sweep, Format format) {
+  void print(SweepJob.Result sweep) {
     handleSignals(false);
-    endStep();
     List<NetworkResult> results = sweep.networks();
-    results.forEach(result -> screen.result(json(fields(result), sweep.warnings())));
-    printTables(results, sweep.folder());
+    Document document = sweep.document();
+    show(document, sweep.folder(), Map.of());
+    printJson(results.stream().map(SweepOutput::fields).toList(), sweep.warnings(), document);
     printFiles(sweep.files());
-    printFiles(FigureFiles.write(Attachment.figures(SweepFigure.of(KindSummary.of(results))), sweep.folder(), format));
+    printFiles(draw(document.files(), sweep.folder()));
     if (exitCode(sweep) == ExitCode.INTERRUPTED && !screen.isInBackground()) {
       screen.line("stopped; to continue, run the same command again");
     }
@@ -99,26 +96,6 @@ public final class SweepOutput extends JobConsole {
   static int exitCode(SweepJob.Result sweep) {
     List<State> states = sweep.networks().stream().map(NetworkResult::state).toList();
     return states.contains(State.STOPPED) ? ExitCode.INTERRUPTED : states.contains(State.FAILED) ? ExitCode.FAILED : ExitCode.OK;
-  }
-
-  private void printTables(List<NetworkResult> results, Path folder) {
-    TextTable table = new TextTable("network", "state", "rate (Hz)", "correlation", "explained variance");
-    for (NetworkResult result : results) {
-      table.add(
-          result.name(), state(result), RunText.number("%.2f", result.rateHz()), RunText.number("%.3f", result.correlation()),
-          result.reason().isEmpty() ? RunText.number("%.3f", result.explained()) : result.reason());
-    }
-    table.lines().forEach(screen::line);
-    screen.line("");
-    TextTable summary = new TextTable("settings", "complete", "mean explained variance", "deviation over seeds", "best");
-    for (KindSummary kind : KindSummary.of(results)) {
-      String best =
-          kind.best().map(result -> RunText.number("%.3f", result.explained()) + " with seed " + result.combination().seed()).orElse("-");
-      summary.add(
-          kind.settings().isEmpty() ? "those of " + folder.getParent() : kind.settings(),
-          kind.complete() + " of " + kind.networks(), RunText.number("%.3f", kind.mean()), RunText.number("%.3f", kind.deviation()), best);
-    }
-    summary.lines().forEach(screen::line);
   }
 
   private static String state(NetworkResult result) {

@@ -1,6 +1,7 @@
 package io.entrain.cli.output;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -32,25 +33,23 @@ public final class TextTable {
   }
 
   public List<String> lines() {
-    int[] widths = new int[rows.getFirst().length];
-    for (String[] row : rows) {
-      for (int column = 0; column < widths.length; column++) {
-        widths[column] = Math.max(widths[column], row[column].length());
+    return lines(rows.stream().map(List::of).toList());
+  }
+
+  /** {@code rows}: all have equally many cells. */
+  static List<String> lines(List<List<String>> rows) {
+    int[] widths = new int[rows.isEmpty() ? 0 : rows.getFirst().size()];
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, column -> Math.max(widths[column], row.get(column).length()));
+    }
+    List<String> lines = new ArrayList<>();
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int column = 0; column < row.size(); column++) {
+        line.append(row.get(column)).repeat(' ', widths[column] - row.get(column).length()).append(GAP);
       }
+      lines.add(line.toString().stripTrailing());
     }
-    return rows.stream().map(row -> line(row, widths)).toList();
-  }
-
-  /** The same, or nothing if there is only the header. */
-  List<String> linesUnlessEmpty() {
-    return rows() == 0 ? List.of() : lines();
-  }
-
-  private static String line(String[] row, int[] widths) {
-    StringBuilder line = new StringBuilder();
-    for (int column = 0; column < row.length; column++) {
-      line.append(row[column]).repeat(' ', widths[column] - row[column].length()).append(GAP);
-    }
-    return line.toString().stripTrailing();
+    return lines;
   }
 }

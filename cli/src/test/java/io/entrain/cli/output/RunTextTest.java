@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.metrics.CountCorrelations;
 import io.entrain.training.LoopSummary;
 import java.io.IOException;
 import java.time.Instant;
@@ -29,7 +28,7 @@ class RunTextTest {
 
   @Test
   void shouldShowTheLastCorrelationOfEachTask() throws IOException {
-    String text = "task 1: 0.50000, task 2: -, mean: -";
+    String text = "condition 1: 0.50000, condition 2: -, mean: -";
     assertThat(RunText.correlations(TaskCorrelations.none(2).with(0, 0.5))).isEqualTo(text);
     ObjectMapper json = new ObjectMapper();
     assertThat(RunText.correlations(json.readTree("{\"task_correlations\": [0.5, null]}"))).isEqualTo(text);
@@ -49,14 +48,6 @@ class RunTextTest {
   void shouldShowAllInstantsWithTheSameWidth() {
     assertThat(RunText.second(TextNode.valueOf("2026-11-25T13:15:46.108242582Z"))).isEqualTo("2026-11-25T13:15:46Z");
     assertThat(RunText.second(TextNode.valueOf("2026-11-25T13:16:00Z"))).isEqualTo("2026-11-25T13:16:00Z");
-  }
-
-  @Test
-  void shouldCompareSpikeCountsOnlyIfNeuronsHaveDifferentInputs() {
-    assertThat(RunText.correlations(new CountCorrelations(0.25, -0.125)))
-        .isEqualTo("mean 0.250 between neurons with the same plastic inputs, -0.125 between others");
-    assertThat(RunText.correlations(new CountCorrelations(0.25, Double.NaN)))
-        .isEqualTo("mean 0.250 between neurons with the same plastic inputs");
   }
 
   @Test

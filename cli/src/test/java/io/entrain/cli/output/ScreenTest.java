@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cli.output.Screen.Form;
 import io.entrain.job.Warning;
+import io.entrain.result.Document;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -81,10 +82,6 @@ class ScreenTest {
     assertThat(out.toString().lines()).hasSize(1);
   }
 
-  private static BriefResult answer() {
-    return new BriefResult("The answer.");
-  }
-
   @Test
   void shouldLogEveryLineOfABriefResult(@TempDir Path folder) {
     Path log = folder.resolve("log");
@@ -93,9 +90,9 @@ class ScreenTest {
     terminal.text(sentences);
     terminal.logTo(log);
     terminal.lineInEveryForm("stopped");
-    terminal.brief(ScreenTest::answer);
+    terminal.show(Document.of("The answer.", ""), Map.of());
     assertThat(out.toString().lines()).containsExactly("stopped", "The answer.", "", "Details  " + log);
-    assertThat(log).content().isEqualToNormalizingNewlines(sentences + "\nstopped\n");
+    assertThat(log).content().isEqualToNormalizingNewlines(sentences + "\nstopped\nThe answer.\n");
   }
 
   @ParameterizedTest
@@ -104,8 +101,8 @@ class ScreenTest {
     Screen screen = screen(terminal).inForm(form, Map.of("NO_COLOR", ""));
     screen.logTo(folder.resolve("log"));
     screen.line("a line");
-    screen.brief(ScreenTest::answer);
-    assertThat(out.toString()).contains(brief ? "The answer." : "a line").doesNotContain(brief ? "a line" : "The answer.");
+    screen.show(Document.of("The answer.", ""), Map.of());
+    assertThat(out.toString()).contains("The answer.").doesNotContain(brief ? "a line" : "Details");
     assertThat(out.toString().contains("\u001b[1m")).isEqualTo(bold);
     assertThat(Files.exists(folder.resolve("log"))).isEqualTo(brief);
   }

@@ -2,6 +2,7 @@ package io.entrain.cluster.job;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
@@ -42,6 +43,11 @@ public sealed interface JobResult {
   /** What users must know before they rely on the result. */
   List<Warning> warnings();
 
+  /** The answer, findings, notes and figures, as {@code --output json} has them; null if the result has none. */
+  default @Nullable ObjectNode document() {
+    return null;
+  }
+
   /** The file in which a data directory keeps the result of a run. */
   static Path file(Path directory, String run) {
     return directory.resolve(RunRequest.JOB_FOLDER).resolve("result-" + run + ".json");
@@ -80,7 +86,7 @@ public sealed interface JobResult {
       @Nullable Double denoisedBaseline) {}
 
   /** Of {@code fit}. */
-  record Fitted(Score score, List<Warning> warnings) implements JobResult {
+  record Fitted(Score score, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
     static Optional<JobResult> of(FitJob.Result result) {
       return result.evaluation().map(evaluation -> {
         Optional<VarianceShare> share =
@@ -91,7 +97,7 @@ public sealed interface JobResult {
             share.map(each -> known(each.explained().error())).orElse(null),
             share.map(each -> known(each.explainedByMean().value())).orElse(null), evaluation.determined(),
             share.map(each -> known(each.explainedByDenoised().value())).orElse(null));
-        return new Fitted(score, result.warnings());
+        return new Fitted(score, result.warnings(), Json.of(result.document().orElseThrow()));
       });
     }
   }
@@ -104,7 +110,7 @@ public sealed interface JobResult {
    * @param error its standard error, over folds
    */
   record CrossValidated(
-      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, List<Warning> warnings)
+      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, List<Warning> warnings, @Nullable ObjectNode document)
       implements JobResult {
     static Optional<JobResult> of(CrossValidationJob.Result result) {
       List<Score> fits = result.fits().stream()
@@ -113,11 +119,10 @@ public sealed interface JobResult {
                   fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.baseline()), fit.determined(),
                   known(fit.denoisedBaseline())))
           .toList();
-      return Optional.<JobResult>of(
-          new CrossValidated(
+      return Optional.ofNullable(result.document()).map(
+          document -> new CrossValidated(
               fits, known(result.explained().mean()), known(result.explained().error()), known(result.baseline().mean()),
-              result.warnings()))
-          .filter(_ -> result.complete());
+              result.warnings(), Json.of(document)));
     }
   }
 
@@ -131,7 +136,7 @@ public sealed interface JobResult {
   record Measures(String name, @Nullable Double rateHz, @Nullable Double correlation, @Nullable Double explained) {}
 
   /** Of {@code sweep}. */
-  record Swept(List<Measures> networks, List<Warning> warnings) implements JobResult {
+  record Swept(List<Measures> networks, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
     /** @throws ConfigException if a network has failed */
     static Optional<JobResult> of(SweepJob.Result result) {
       if (result.networks().stream().anyMatch(network -> network.state() == NetworkResult.State.STOPPED)) {
@@ -146,12 +151,12 @@ public sealed interface JobResult {
       List<Measures> networks = result.networks().stream()
           .map(each -> new Measures(each.name(), known(each.rateHz()), known(each.correlation()), known(each.explained())))
           .toList();
-      return Optional.of(new Swept(networks, result.warnings()));
+      return Optional.of(new Swept(networks, result.warnings(), Json.of(result.document())));
     }
   }
 
   /** Of {@code test}. {@code checkpointLoop}: 0 for the untrained network. */
-  record Tested(int checkpointLoop, int trials, List<Measures> tasks, List<Warning> warnings) implements JobResult {
+  record Tested(int checkpointLoop, int trials, List<Measures> tasks, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
     static Tested of(TestJob.Result result) {
       TestResults test = result.results();
       List<Measures> tasks = IntStream.range(0, test.tasks().size()).mapToObj(task -> {
@@ -160,7 +165,7 @@ public sealed interface JobResult {
             String.valueOf(task + 1), known(test.tasks().get(task).meanRateHz()),
             known(TestCorrelations.Summary.of(correlations.meanOfTrials()).mean()), known(correlations.explainedShare()));
       }).toList();
-      return new Tested(test.checkpointLoop(), test.trials(), tasks, result.warnings());
+      return new Tested(test.checkpointLoop(), test.trials(), tasks, result.warnings(), Json.of(result.document()));
     }
   }
 
@@ -184,20 +189,20 @@ public sealed interface JobResult {
   }
 
   /** Of {@code perturb}. */
-  record Perturbed(List<GroupChange> effects, List<Warning> warnings) implements JobResult {
+  record Perturbed(List<GroupChange> effects, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
     static Perturbed of(PerturbJob.Result result) {
       return new Perturbed(
           result.effects().stream()
               .flatMap(effect -> effect.verdicts().stream().map(each -> GroupChange.of(effect.results().choice().change().text(), 0, each)))
               .toList(),
-          result.warnings());
+          result.warnings(), Json.of(result.document()));
     }
 
     static Perturbed of(PerturbFoldsJob.Result result) {
       return new Perturbed(
           result.effects().stream()
               .flatMap(group -> group.fits().stream().map(fit -> GroupChange.of(group.perturbation(), fit.fold(), fit.effect()))).toList(),
-          result.warnings());
+          result.warnings(), Json.of(result.document()));
     }
   }
 }

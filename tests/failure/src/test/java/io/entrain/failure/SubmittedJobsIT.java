@@ -31,7 +31,7 @@ class SubmittedJobsIT {
     cluster.awaitState(run, "running");
     cluster.operate(other, "cancel", "cancelled");
     killNodeOf(cluster, run);
-    assertThat(laptop.entrain("logs", run)).contains("[4/4] Compared them with the recording", "Figure  by-command/typical-neurons.pdf");
+    assertThat(laptop.entrain("logs", run)).contains("[4/4] Compared them with the recording", "Figure   by-command/typical-neurons.pdf");
     laptop.entrain("fetch", "by-command");
     laptop.run(Laptop.FIT, "local");
     laptop.assertSameResults("by-command", "local");
