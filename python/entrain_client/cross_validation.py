@@ -11,7 +11,7 @@ from .arguments import Time
 from .command import EntrainError
 from .document import document_of
 from .options import CrossValidateOptions, PerturbOptions
-from .record import Record, Records
+from .record import Record, Records, renamed
 from .recordings import FittedNetwork
 from .scan import Scan, run_scan
 from .signatures import Unpack, takes
@@ -55,10 +55,10 @@ class CrossValidation:
     """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`CrossValidation.open`.
 
     ``scores`` is a table with a row for each fit: ``fold`` (from 1), ``seed``, ``directory``, ``checkpoint_loop``, the number of held-out
-    ``trials``, the fractions that the network has ``explained`` (with its standard ``error``) and that the PSTH ``baseline`` and the
+    ``trials``, the fractions that the network has ``explained`` (with its standard ``error``) and that the ``psth_baseline`` and the
     ``denoised_baseline`` have, and whether the connectivity check was possible (``checked``) and passed (``determined``).
     ``release`` is the version of Entrain that made the fit.
-    The attributes ``explained``, ``baseline``, ``difference``,
+    The attributes ``explained``, ``psth_baseline``, ``psth_difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over all folds, weighted by their explainable variance,
     and its standard ``error``.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
@@ -70,14 +70,17 @@ class CrossValidation:
         self.directory = Path(directory)
         self.scores = _table([{**fit, "directory": str(self.directory / Path(fit.directory).name)} for fit in result.fits])
         self.explained = _estimate(result.explained)
-        self.baseline = _estimate(result.baseline)
-        self.difference = _estimate(result.difference)
+        self.psth_baseline = _estimate(result.psth_baseline)
+        self.psth_difference = _estimate(result.psth_difference)
         self.denoised_baseline = _estimate(result.denoised_baseline)
         self.denoised_difference = _estimate(result.denoised_difference)
         self.ablation: Optional[Record] = result.get("ablation")
         self.stimulations = Records(result.get("stimulations", ()))
         self.warnings = list(result.warnings)
         self.document = document_of(result)
+
+    def __getattr__(self, name: str) -> Any:
+        raise AttributeError(renamed(name, vars(self)) or f"a cross-validation has no {name!r}")
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"]) -> "CrossValidation":  # noqa: A003

@@ -222,7 +222,7 @@ def folds(scores: Record, effects: Optional[Record], ax: Any, recovery: Optional
     figure, ((axis, *others),) = _axes(given, 1, panels, (0, 0))
     x = _beside_folds(scores)
     denoised = np.isfinite(scores.denoised_baseline).any()
-    baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.baseline, "PSTH baseline")
+    baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.psth_baseline, "PSTH baseline")
     axis.plot(x, 100 * baseline, "_", color="black", markersize=16, label=name)
     passed, checked = scores.determined, scores.checked
     for chosen, face, result in ((passed, "C0", "passed"), (checked & ~passed, "white", "not passed"), (~checked, "0.8", "not possible")):

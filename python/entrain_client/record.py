@@ -10,6 +10,13 @@ from . import display
 ROW = "row"
 
 
+def renamed(name: str, known: Container[str]) -> Optional[str]:
+    """The message for a score that does not say which baseline it means; None for other names."""
+    if name not in ("baseline", "difference") or f"psth_{name}" not in known:
+        return None
+    return f"there is no {name!r}: use 'psth_{name}' for the PSTH of the training trials, or 'denoised_{name}' for the denoised one"
+
+
 class Record(Dict[str, Any]):
     """A dictionary whose entries can also be read as attributes: ``loop.correlation`` is ``loop["correlation"]``."""
 
@@ -17,7 +24,11 @@ class Record(Dict[str, Any]):
         try:
             return self[name]
         except KeyError:
-            raise AttributeError(f"there is no {name!r}; there are {', '.join(map(str, self))}") from None
+            known = f"there are {', '.join(map(str, self))}"
+            raise AttributeError(renamed(name, [*self, *dir(type(self))]) or f"there is no {name!r}; {known}") from None
+
+    def __missing__(self, name: str) -> Any:
+        raise KeyError(renamed(name, self) or name)
 
     def to_pandas(self) -> Any:
         """A DataFrame: of the columns, if this is a table with an array for each; otherwise with one row. Needs pandas."""

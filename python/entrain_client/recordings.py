@@ -160,7 +160,7 @@ class Comparison(Tables):
         return self._main_score("explained")
 
     @property
-    def baseline(self) -> float:
+    def psth_baseline(self) -> float:
         """The same for the PSTH of the training trials; NaN if no trials were held out."""
         return self._main_score("psth_explained")
 
@@ -188,7 +188,7 @@ class Comparison(Tables):
         return float(variance[column][trained[-1] if len(trained) else -1]) if column in variance else np.nan
 
     def __repr__(self) -> str:
-        baselines = {"baseline": self.baseline, "denoised baseline": self.denoised_baseline}
+        baselines = {"PSTH baseline": self.psth_baseline, "denoised baseline": self.denoised_baseline}
         known = ", ".join(f"{name} {value:.1f} %" for name, value in baselines.items() if not np.isnan(value))
         difference = display.difference(self.denoised_difference, self.denoised_difference_error)
         return f"{difference}noise-corrected R² {self.explained:.1f} %" + (f" ({known})" if known else "")
@@ -430,7 +430,7 @@ def fit(
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
     network minus denoised baseline: +0.2 ± 0.6 points
-    noise-corrected R² 99.2 % (baseline 96.5 %, denoised baseline 99.1 %)
+    noise-corrected R² 99.2 % (PSTH baseline 96.5 %, denoised baseline 99.1 %)
     """
     (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(arguments.fit(options), joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)

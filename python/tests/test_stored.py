@@ -48,6 +48,9 @@ class StoredResultsTest(unittest.TestCase):
         baselines = [network.comparison.denoised_baseline / 100 for network in study.networks if network.comparison]
         np.testing.assert_allclose(study.scores.denoised_baseline, baselines)
         self.assertGreater(study.denoised_baseline.mean, 0.5)
+        self.assertAlmostEqual(study.psth_difference.mean, study.explained.mean - study.psth_baseline.mean)
+        self.assertRaisesRegex(AttributeError, "use 'psth_difference'", getattr, study, "difference")
+        self.assertRaisesRegex(KeyError, "use 'psth_baseline'", study.scores.__getitem__, "baseline")
         first = study.networks[0].comparison
         assert first is not None
         self.assertAlmostEqual(first.denoised_difference, first["variance"].denoised_difference[-1], places=3)

@@ -54,13 +54,13 @@ public final class CrossValidation {
   }
 
   /** The same for the PSTH of the training trials. */
-  public Estimate baseline() {
-    return result.baseline();
+  public Estimate psthBaseline() {
+    return result.psthBaseline();
   }
 
   /** The same for the share of the networks less that of their PSTH baselines. */
-  public Estimate difference() {
-    return result.difference();
+  public Estimate psthDifference() {
+    return result.psthDifference();
   }
 
   /** The same for the denoised estimate from the training trials. Judge the networks by this baseline. */

@@ -10,12 +10,12 @@ import io.entrain.comparison.VarianceShare;
  * @param explainable the share of the variance of the recorded mean responses that is not noise
  * @param explained the share of this explainable variance that the network explains
  * @param error the standard error of {@code explained}, over neurons and conditions
- * @param baseline the share that is explained without a network, by the mean of the fitted trials
+ * @param psthBaseline the share that is explained without a network, by the mean of the fitted trials
  * @param denoisedBaseline the same for their denoised estimate; judge the network by this one
  * @param differenceError the paired standard error of {@link #denoisedDifference}, over recorded and simulated trials; NaN without a signal
  */
 public record Score(
-    String trials, String neurons, double explainable, double explained, double error, double baseline, double denoisedBaseline,
+    String trials, String neurons, double explainable, double explained, double error, double psthBaseline, double denoisedBaseline,
     double differenceError) {
   static Score of(VarianceShare share) {
     return new Score(

@@ -83,11 +83,11 @@ public final class FoldMeans {
     return pooled(row -> row.part(NETWORK));
   }
 
-  public Estimate baseline() {
+  public Estimate psthBaseline() {
     return pooled(row -> row.part(PSTH));
   }
 
-  public Estimate difference() {
+  public Estimate psthDifference() {
     return pooled(row -> row.part(NETWORK) - row.part(PSTH));
   }
 

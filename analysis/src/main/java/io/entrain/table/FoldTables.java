@@ -27,12 +27,12 @@ public final class FoldTables {
   /** Writes the scores into the directory of a cross-validation, and returns the file. {@code recording}: its checksum. */
   public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
     CsvTable table = new CsvTable(
-        "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "baseline",
+        "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "psth_baseline",
         "determined", "denoised_baseline", "checked", "release");
     for (FoldScore each : scores) {
       table.add(
           each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
-          each.trials(), each.explained(), each.error(), each.baseline(), each.determined(), each.denoisedBaseline(), each.checked(),
+          each.trials(), each.explained(), each.error(), each.psthBaseline(), each.determined(), each.denoisedBaseline(), each.checked(),
           each.release());
     }
     return table.write(directory.resolve(SCORES));

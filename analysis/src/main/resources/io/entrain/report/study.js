@@ -11,7 +11,7 @@ const disagreements = ({ fits }) => [
 ].filter(Boolean);
 
 const StudyScore = ({ complete }) => {
-  const { explained, baseline, denoised_baseline: denoised, difference } = data.means;
+  const { explained, psth_baseline: baseline, denoised_baseline: denoised, denoised_difference: difference } = data.means;
   const share = ({ mean: value, error }) => value == null ? "–" : withError(100 * value, error == null ? "" : 100 * error);
   const checks = tally(complete.map(fit => fit.check ?? "unknown"));
   const coupled = complete.filter(fit => fit.couplings).length;
@@ -38,7 +38,7 @@ const Folds = ({ fits }) => html`<section id="folds"><h2>Folds</h2>
   <${Table} columns=${[{ name: "fit", plain: true }, ...numberColumns("trials", "network", "denoised baseline", "PSTH baseline"),
     { name: "couplings" }, { name: "connectivity check" }, ...numberColumns("weights", "shuffled", "shared factors"), { name: "release" }]}
     rows=${fits.map(({ name, score, check, couplings, single_trials: r }) => [name, score?.trials ?? "–", percent(score?.explained),
-      percent(score?.denoised_baseline), percent(score?.baseline), !score ? "–" : couplings ? "yes" : "none", check ?? "–",
+      percent(score?.denoised_baseline), percent(score?.psth_baseline), !score ? "–" : couplings ? "yes" : "none", check ?? "–",
       ...[r?.network, r?.chance, r?.factors].map(value => fixed(value, 3)), score?.release ?? "–"])} /></section>`;
 
 const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h2>
@@ -61,7 +61,7 @@ const Study = () => {
   const complete = data.fits.filter(fit => fit.score);
   const denoised = data.means.denoised_baseline.mean != null;
   const bars = complete.filter(({ score }) => score.explained != null).map(({ name, score }) =>
-    ({ name, network: 100 * score.explained, error: 100 * score.error, baseline: 100 * (score.denoised_baseline ?? score.baseline) }));
+    ({ name, network: 100 * score.explained, error: 100 * score.error, baseline: 100 * (score.denoised_baseline ?? score.psth_baseline) }));
   return html`<h1>${data.name}</h1>
     ${data.fits.length ? html`<p class=${complete.length < data.fits.length ? "problem" : "soft"}>
       Cross-validation, reported by ${data.program}. ${complete.length} of ${counted(data.fits.length, "fit")} are complete and current.</p>`

@@ -3,6 +3,7 @@ package io.entrain.upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
 import java.io.IOException;
@@ -75,22 +76,50 @@ public final class EarlierResults {
     if (summary.has("fits") && !summary.has(DENOISED)) { // 0.5.0
       List.of(DENOISED, "denoised_difference").forEach(name -> summary.putObject(name).putNull("mean").putNull("error"));
     }
+    renameBaselines(summary);
     return summary.equals(stored) ? Optional.empty() : Optional.of(summary);
   }
 
-  /** The text of {@code fold-score.json} for a fit of 0.5.0, which kept scores only in the summary of the cross-validation. */
-  public static Optional<String> foldScore(Path fit) {
-    ObjectNode summary = read(fit.resolveSibling(STUDY));
-    if (summary.has(DENOISED)) {
-      return Optional.empty();
+  /** The content of a file {@code fold-score.json} in today's form; no fields if the fit has no stored score. */
+  public static ObjectNode foldScore(Path file) {
+    ObjectNode outcome = Files.exists(file) ? read(file) : scoreInSummary(Directories.of(file));
+    if (outcome.path("format_version").asInt() == 1) {
+      renameBaselines(outcome).put("format_version", 2);
     }
-    return summary.path("fits").valueStream().filter(score -> fit.endsWith(directoryName(score))).findFirst().map(stored -> {
-      ObjectNode outcome = summary.objectNode().put("format_version", 1);
-      ObjectNode score = outcome.putObject("score").put(DENOISED, "NaN");
-      stored.forEachEntry((name, value) -> score.set(name, value.isNull() ? score.textNode("NaN") : value));
-      outcome.putArray("warnings");
-      return outcome.toString();
-    });
+    return outcome;
+  }
+
+  /** Release 0.5.0 kept scores only in the summary of the cross-validation. */
+  private static ObjectNode scoreInSummary(Path fit) {
+    ObjectNode summary = read(fit.resolveSibling(STUDY));
+    ObjectNode outcome = summary.objectNode();
+    for (JsonNode stored : summary.path("fits")) {
+      if (!summary.has(DENOISED) && fit.endsWith(directoryName(stored))) {
+        ObjectNode score = outcome.put("format_version", 1).putObject("score").put(DENOISED, "NaN");
+        stored.forEachEntry((name, value) -> score.set(name, value.isNull() ? score.textNode("NaN") : value));
+        outcome.putArray("warnings");
+      }
+    }
+    return outcome;
+  }
+
+  /**
+   * Before 0.9.0, scores called the PSTH of the training trials {@code baseline}, and their distance from it {@code difference}. Renames
+   * these fields in a stored result, and returns it.
+   */
+  public static ObjectNode renameBaselines(ObjectNode stored) {
+    renameBaseline(stored);
+    renameBaseline(stored.path("score"));
+    stored.path("fits").forEach(EarlierResults::renameBaseline);
+    return stored;
+  }
+
+  private static void renameBaseline(JsonNode score) {
+    for (String name : List.of("baseline", "difference")) {
+      if (score instanceof ObjectNode fields && fields.has(name)) {
+        fields.set("psth_" + name, fields.remove(name));
+      }
+    }
   }
 
   /**

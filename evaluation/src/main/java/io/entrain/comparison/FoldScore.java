@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param trials the number of held-out trials
  * @param explained the share that the network explains
  * @param error its standard error, over neurons and conditions
- * @param baseline the share that the PSTH of the training trials explains
+ * @param psthBaseline the share that the PSTH of the training trials explains
  * @param determined whether the weights have passed the connectivity check
  * @param denoisedBaseline the share that the denoised estimate from the training trials explains
  * @param checked whether the connectivity check was possible
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public record FoldScore(
     int fold, long seed, Path directory, int checkpointLoop, String weightsDigest, int trials, double explained, double error,
-    double baseline, boolean determined, double denoisedBaseline, boolean checked, String release) {
+    double psthBaseline, boolean determined, double denoisedBaseline, boolean checked, String release) {
   /**
    * The mean over folds and its standard error. The seeds of a fold are averaged first, because they are no independent samples of the
    * recording. Values that are not known are left out.

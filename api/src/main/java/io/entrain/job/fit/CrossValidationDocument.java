@@ -24,7 +24,7 @@ final class CrossValidationDocument {
     if (!Double.isNaN(study.explained().mean())) {
       document.finding(
           "Held-out R\u00b2", Words.wholePercent(study.explained().mean(), study.explained().error()), Tone.BOLD,
-          CompareDocument.baseline(study.denoisedBaseline().mean(), study.baseline().mean()) + "; s.e. over folds");
+          CompareDocument.baseline(study.denoisedBaseline().mean(), study.psthBaseline().mean()) + "; s.e. over folds");
     }
     addFolds(study, document);
     Table details = document.detail("");
@@ -61,8 +61,8 @@ final class CrossValidationDocument {
   /** The PSTH is the baseline if the stored scores have no denoised one. */
   static String answer(CrossValidationJob.Result study) {
     boolean denoised = !Double.isNaN(study.denoisedBaseline().mean());
-    Estimate baseline = denoised ? study.denoisedBaseline() : study.baseline();
-    Estimate difference = denoised ? study.denoisedDifference() : study.difference();
+    Estimate baseline = denoised ? study.denoisedBaseline() : study.psthBaseline();
+    Estimate difference = denoised ? study.denoisedDifference() : study.psthDifference();
     if (!(baseline.mean() > 0)) {
       return "The networks cannot be judged: " + CompareDocument.whyNotJudged(Warning.first(study.warnings(), Kind.DRIFT).isPresent());
     } else if (Double.isNaN(difference.error())) {
@@ -78,12 +78,12 @@ final class CrossValidationDocument {
     for (FoldScore fit : study.fits()) {
       table.add(
           String.valueOf(fit.fold()), String.valueOf(fit.seed()), String.valueOf(fit.trials()), Words.percent(fit.explained()),
-          Words.percent(fit.denoisedBaseline()), Words.percent(fit.baseline()),
+          Words.percent(fit.denoisedBaseline()), Words.percent(fit.psthBaseline()),
           !fit.checked() ? ConnectivityCheck.NOT_POSSIBLE.text() : fit.determined() ? "passed" : "not passed");
     }
-    table.add("mean", "", "", percent(study.explained()), percent(study.denoisedBaseline()), percent(study.baseline()), "");
-    if (!Double.isNaN(study.difference().mean())) {
-      table.say("Network minus PSTH baseline: " + percent(study.difference()) + ". Errors are standard errors over folds.");
+    table.add("mean", "", "", percent(study.explained()), percent(study.denoisedBaseline()), percent(study.psthBaseline()), "");
+    if (!Double.isNaN(study.psthDifference().mean())) {
+      table.say("Network minus PSTH baseline: " + percent(study.psthDifference()) + ". Errors are standard errors over folds.");
     }
   }
 

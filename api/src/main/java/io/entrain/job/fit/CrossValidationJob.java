@@ -80,15 +80,15 @@ public final class CrossValidationJob {
    * @param complete false if the job was stopped; the same request continues it
    * @param fits those that are complete, by fold and then by seed
    * @param explained the share that the networks explain in all folds together, and its standard error over folds
-   * @param baseline the same for the PSTH of the training trials
-   * @param difference the same for the first minus the second
+   * @param psthBaseline the same for the PSTH of the training trials
+   * @param psthDifference the same for the first minus the second
    * @param denoisedBaseline the same for the denoised estimate from the training trials
    * @param denoisedDifference the same for the networks minus this baseline
    * @param warnings those of the fits, each kind of message once
    * @param subject describes the recording and the folds
    */
   public record Result(
-      boolean complete, List<FoldScore> fits, Estimate explained, Estimate baseline, Estimate difference, Estimate denoisedBaseline,
+      boolean complete, List<FoldScore> fits, Estimate explained, Estimate psthBaseline, Estimate psthDifference, Estimate denoisedBaseline,
       Estimate denoisedDifference, List<Path> files, List<Warning> warnings, @JsonIgnore String subject) {
 
     /** Null unless the cross-validation is complete. */
@@ -209,7 +209,7 @@ public final class CrossValidationJob {
     fitHere(fits.all.stream().filter(fit -> outcome(fit, plan).isEmpty()).toList(), plan);
     Result result = result(plan);
     if (result.complete()) {
-      AtomicFile.writeText(directory.resolve(SUMMARY), Json.pretty(Json.of(result).put("format_version", 1)) + "\n");
+      AtomicFile.writeText(directory.resolve(SUMMARY), Json.pretty(Json.of(result).put("format_version", 2)) + "\n");
     }
     return result;
   }
@@ -336,7 +336,7 @@ public final class CrossValidationJob {
     }
     boolean complete = fits.size() == plan.folds() * plan.seeds();
     return new Result(
-        complete, scores, means.explained(), means.baseline(), means.difference(), means.denoisedBaseline(), means.denoisedDifference(),
+        complete, scores, means.explained(), means.psthBaseline(), means.psthDifference(), means.denoisedBaseline(), means.denoisedDifference(),
         complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings(), started(plan).description());
   }
 

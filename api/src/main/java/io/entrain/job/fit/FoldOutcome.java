@@ -5,7 +5,7 @@ import io.entrain.checkpoint.WeightsId;
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.files.AtomicFile;
-import io.entrain.files.DamagedFileException;
+import io.entrain.files.DataFileException;
 import io.entrain.files.Json;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
   private static final String FILE = "fold-score.json";
-  private static final int FORMAT_VERSION = 1;
+  private static final int FORMAT_VERSION = 2;
 
   /** Stores the outcome of a fit that is complete. */
   static FoldOutcome store(Fit fit, FitJob.Result result) {
@@ -44,10 +44,8 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
     Path directory = fit.directory();
     FoldOutcome outcome;
     try {
-      Path file = directory.resolve(FILE);
-      String text = Files.exists(file) ? Files.readString(file) : EarlierResults.foldScore(directory).orElse("");
-      outcome = Json.readExact(text, FoldOutcome.class);
-    } catch (IOException | IllegalArgumentException | DamagedFileException _) {
+      outcome = Json.readExact(EarlierResults.foldScore(directory.resolve(FILE)).toString(), FoldOutcome.class);
+    } catch (IllegalArgumentException | DataFileException _) {
       return Optional.empty(); // the fit is scored again
     }
     boolean valid = outcome.formatVersion == FORMAT_VERSION && FitPlan.read(directory).filter(plan -> plan.hasResultFor(loops)).isPresent()
@@ -80,7 +78,7 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
   private static FoldScore copy(FoldScore score, Path directory, boolean checked, String release) {
     return new FoldScore(
         score.fold(), score.seed(), directory, score.checkpointLoop(), score.weightsDigest(), score.trials(), score.explained(),
-        score.error(), score.baseline(), score.determined(), score.denoisedBaseline(), checked, release);
+        score.error(), score.psthBaseline(), score.determined(), score.denoisedBaseline(), checked, release);
   }
 
   private static FoldScore score(Fit fit, FitJob.Result result) {

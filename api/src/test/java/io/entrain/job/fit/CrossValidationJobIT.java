@@ -79,7 +79,7 @@ class CrossValidationJobIT {
     assertThat(digests(score.directory())).hasSize(6).isEqualTo(digests(single));
     VarianceShare share = alone.evaluation().orElseThrow().comparison().orElseThrow().results().score();
     assertThat(score.explained()).isEqualTo(share.explained().value());
-    assertThat(score.baseline()).isEqualTo(share.explainedByMean().value());
+    assertThat(score.psthBaseline()).isEqualTo(share.explainedByMean().value());
   }
 
   @Test
@@ -135,7 +135,7 @@ class CrossValidationJobIT {
   void shouldGiveTheSameScoresAndEffectsInJava() {
     CrossValidation java = Entrain.crossValidate(temporary, recording, FitOptions.defaults().loops(6).seed(8));
     assertThat(java.fits().getLast().weightsDigest()).isEqualTo(result.fits().getLast().weightsDigest());
-    assertThat(java.difference().mean()).isCloseTo(java.explained().mean() - java.baseline().mean(), within(1e-12));
+    assertThat(java.psthDifference().mean()).isCloseTo(java.explained().mean() - java.psthBaseline().mean(), within(1e-12));
     assertThat(java.perturb(Perturbation.silence("1:5").trials(2)).groups().getFirst().fits()).hasSize(CoupledRecording.FOLDS);
   }
 

@@ -4,6 +4,7 @@ import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.security.AccessList.Caller;
@@ -16,6 +17,7 @@ import io.entrain.cluster.transfer.Upload;
 import io.entrain.cluster.transfer.Uploads;
 import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
+import io.entrain.upgrade.EarlierResults;
 import io.entrain.upgrade.EarlierVerdicts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,7 +94,8 @@ final class TransferHandlers {
     return inDirectoryOfRun(request, directory -> {
       Path file = JobResult.file(roots.resolve(directory), request.path("id"));
       try {
-        return ApiJson.response(200, EarlierVerdicts.effects(JsonFields.parse(file, Files.readString(file)).node()));
+        ObjectNode stored = JsonFields.parse(file, Files.readString(file)).node();
+        return ApiJson.response(200, EarlierResults.renameBaselines(EarlierVerdicts.effects(stored)));
       } catch (NoSuchFileException _) {
         throw Problem.of(409, "run " + request.path("id") + " is not a job that has completed");
       } catch (IOException e) {

@@ -77,12 +77,12 @@ public sealed interface JobResult {
    * @param fold the fold that was held out, from 1; 0: none
    * @param explained the share of the explainable variance that the network explains
    * @param error its standard error, over neurons and conditions
-   * @param baseline the share that the PSTH of the training trials explains
+   * @param psthBaseline the share that the PSTH of the training trials explains
    * @param determined whether the weights have passed the connectivity check
    * @param denoisedBaseline the share that the denoised estimate from the training trials explains
    */
   record Score(
-      int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, boolean determined,
+      int fold, int checkpointLoop, @Nullable Double explained, @Nullable Double error, @Nullable Double psthBaseline, boolean determined,
       @Nullable Double denoisedBaseline) {}
 
   /** Of {@code fit}. */
@@ -110,18 +110,18 @@ public sealed interface JobResult {
    * @param error its standard error, over folds
    */
   record CrossValidated(
-      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double baseline, List<Warning> warnings, @Nullable ObjectNode document)
+      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double psthBaseline, List<Warning> warnings, @Nullable ObjectNode document)
       implements JobResult {
     static Optional<JobResult> of(CrossValidationJob.Result result) {
       List<Score> fits = result.fits().stream()
           .map(
               fit -> new Score(
-                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.baseline()), fit.determined(),
+                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.psthBaseline()), fit.determined(),
                   known(fit.denoisedBaseline())))
           .toList();
       return Optional.ofNullable(result.document()).map(
           document -> new CrossValidated(
-              fits, known(result.explained().mean()), known(result.explained().error()), known(result.baseline().mean()),
+              fits, known(result.explained().mean()), known(result.explained().error()), known(result.psthBaseline().mean()),
               result.warnings(), Json.of(document)));
     }
   }
