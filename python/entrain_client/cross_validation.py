@@ -94,7 +94,9 @@ class CrossValidation:
     def __repr__(self) -> str:
         if self.document is not None:
             return repr(self.document)
-        return f"noise-corrected R² {100 * self.explained.mean:.1f} ± {100 * self.explained.error:.1f} % in {len(set(self.scores.fold))} folds"
+        network, denoised = (f"{100 * each.mean:.1f} ± {100 * each.error:.1f} %" for each in (self.explained, self.denoised_baseline))
+        baseline = "" if np.isnan(self.denoised_baseline.mean) else f" (denoised baseline {denoised})"
+        return f"noise-corrected R² {network}{baseline} in {len(set(self.scores.fold))} folds"
 
     def _repr_html_(self) -> Optional[str]:
         return (self.scores if self.document is None else self.document)._repr_html_()

@@ -44,7 +44,7 @@ class PulsesTest(unittest.TestCase):
         self.assertEqual(effects.recovery.fold.tolist(), [1, 2])
         first = study.networks[0].perturb(10, silence="30%", during_s=(0.1, 0.15))
         self.assertAlmostEqual(effects.recovery.recovery[0], first.recovery)
-        self.assertIn("8 random draws", repr(first))
+        self.assertRegex(repr(first), r"8\srandom\sdraws")
         self.assertIn("doubted_recovery", [warning.kind for warning in first.warnings])
         self.assertRegex(repr(effects), r"(?s)in 0 of 2 \[1\].*Recovery after silence 30%: -?\d+ to -?\d+ % in the networks")
         self.assertIn(f"in the order of the fits: {100 * first.recovery:.0f} ± ", " ".join(effects.document.text().split()))

@@ -110,9 +110,11 @@ public final class AnalysisFigures {
     Series chance = Series.band(
         "targets exchanged", Colours.PALE_GREY, x, Vectors.of(x.length, bin -> measured.chance()[bin].lower()),
         Vectors.of(x.length, bin -> measured.chance()[bin].upper()));
-    String correlation = Double.isNaN(measured.correlation()) ? "" : Words.format(", \u03c1 = %.2f", measured.correlation()).replace('-', '\u2212');
+    String correlation =
+        Double.isNaN(measured.correlation()) ? "" : Words.format(", \u03c1 = %.2f", measured.correlation()).replace('-', '\u2212');
     return Panel.around(
-        title + correlation, Axis.around(SIMILARITY, x), MEAN_WEIGHT, List.of(chance, Series.measurements("", Colours.BLUE, x, measured.weight())));
+        title + correlation, Axis.around(SIMILARITY, x), MEAN_WEIGHT,
+        List.of(chance, Series.measurements("", Colours.BLUE, x, measured.weight())));
   }
 
   private static Panel eigenvalues(NetworkAnalysis analysis) {
@@ -145,11 +147,14 @@ public final class AnalysisFigures {
           series.add(Series.line("from " + groups.get(series.size()), Colours.group(series.size()), x, current));
         }
         series.add(Series.line("sum", Colours.BLACK, x, sum));
-        panels.add(Panel.around(clock.withCondition("onto " + groups.get(onto), task, tasks), clock.axis(), "mean synaptic current (a.u.)", series));
+        panels.add(
+            Panel.around(
+                clock.withCondition("onto " + groups.get(onto), task, tasks), clock.axis(), "mean synaptic current (a.u.)", series));
       }
       pages.add(Grid.of(Math.min(MAX_COLUMNS, panels.size()), ROW_PT, List.of(), panels));
     }
-    return Figure.of("analysis-currents", "Currents between groups of neurons, one page for each condition", Words.network(analysis.loop()), pages);
+    return Figure
+        .of("analysis-currents", "Currents between groups of neurons, one page for each condition", Words.network(analysis.loop()), pages);
   }
 
   /** The principal components of the populations, with a row for each condition. */
@@ -167,7 +172,8 @@ public final class AnalysisFigures {
           double[] scores = each.scores()[component];
           double deviation = Math.max(Double.MIN_NORMAL, Math.sqrt(Vectors.dot(scores, scores) / scores.length));
           String colour = series.isEmpty() ? Colours.BLACK : Colours.group(series.size() - 1);
-          series.add(Series.line(each.population(), colour, clock.times(centresMs), Vectors.of(scores.length, bin -> scores[bin] / deviation)));
+          series.add(
+              Series.line(each.population(), colour, clock.times(centresMs), Vectors.of(scores.length, bin -> scores[bin] / deviation)));
         }
         String title = clock.withCondition("PC " + (component + 1), task, byTask.size());
         panels.add(Panel.around(title, clock.axis(), "principal component (z-score)", series));
@@ -181,9 +187,11 @@ public final class AnalysisFigures {
   public static Figure agreement(List<NetworkAnalysis> networks, List<String> names) {
     double[] first = networks.getFirst().tuning().weights();
     List<Series> others = IntStream.range(1, networks.size())
-        .mapToObj(other -> Series.points(names.get(other), Colours.group(other - 1), first, networks.get(other).tuning().weights())).toList();
+        .mapToObj(other -> Series.points(names.get(other), Colours.group(other - 1), first, networks.get(other).tuning().weights()))
+        .toList();
     List<Panel> panels = List.of(
-        Panel.around("weights between groups", Axis.around("weight (ms), " + names.getFirst(), first), "weight (ms), other networks", others),
+        Panel.around(
+            "weights between groups", Axis.around("weight (ms), " + names.getFirst(), first), "weight (ms), other networks", others),
         similarities("from excitatory neurons", networks.stream().map(NetworkAnalysis::fromExcitatory).toList(), names.getFirst()),
         similarities("from inhibitory neurons", networks.stream().map(NetworkAnalysis::fromInhibitory).toList(), names.getFirst()));
     return Figure.of("agreement", "Agreement", String.join(", ", names), Grid.of(MAX_COLUMNS, LETTERED_ROW_PT, List.of(), panels));

@@ -73,7 +73,8 @@ public final class ComparisonFigures {
         Panel.around(
             title("bits per spike" + scored, comparison.bitsPerSpike()), PERCENT, "",
             List.of(quantiles("network", Colours.BLUE, comparison.bitsPerSpike()))));
-    Grid scores = scores(shares, 1, BAR_PT, share -> share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons()), results);
+    Grid scores =
+        scores(shares, 1, BAR_PT, share -> share.trials() + (share.neurons().equals("all") ? " trials" : ", " + share.neurons()), results);
     return new Figure(
         "comparison", "Network and recording", "comparison of spikes", List.of(), Figure.COLUMN_PT,
         List.of(List.of(scores, Grid.of(2, DISTRIBUTION_PT, List.of(), panels))));

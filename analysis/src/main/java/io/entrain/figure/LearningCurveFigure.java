@@ -62,7 +62,8 @@ public final class LearningCurveFigure {
     double[] explained = values.apply(each -> each.explained().mean());
     if (TrialData.hasValues(explained)) {
       // Explained variance has no lower limit, so bad loops may lie below the axis.
-      Axis y = Axis.around("explained variance", Arrays.stream(explained).map(share -> Math.max(share, MIN_EXPLAINED)).toArray(), new double[] {1});
+      Axis y = Axis
+          .around("explained variance", Arrays.stream(explained).map(share -> Math.max(share, MIN_EXPLAINED)).toArray(), new double[] {1});
       Series ceiling = Series.level("all variance explained", Colours.BLACK, loops, 1).dashed();
       panels.add(new Panel("", loops, y, List.of(ceiling, Series.measurements(MEAN_OF_TRIALS, Colours.BLACK, x, explained))));
     }

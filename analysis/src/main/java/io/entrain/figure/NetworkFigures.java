@@ -56,7 +56,8 @@ final class NetworkFigures {
       }
     }
     List<Grid> pages = Grid.paged(hasTargets ? 2 : 1, CONDITIONS_PER_PAGE, HEAT_MAP_PT, List.of(), panels);
-    return Figure.of("test-population", "Responses of the population", maps.neurons().length + " neurons", pages).withWidth(Figure.COLUMN_PT);
+    return Figure.of("test-population", "Responses of the population", maps.neurons().length + " neurons", pages)
+        .withWidth(Figure.COLUMN_PT);
   }
 
   /** {@code recorded}: whether the network has learned a recording, for whose synapses a reader might take these. */

@@ -54,7 +54,8 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
     List<Grid> pages = Grid.paged(
         columns, MAX_COLUMNS, rowPt, condition.isEmpty() ? List.of() : List.of(condition), Arrays.stream(neurons).mapToObj(panel).toList());
     String origin =
-        Words.counted(results.trials(), "trial") + ", " + Words.network(results.checkpointLoop()) + ", parameters " + results.parametersDigest();
+        Words.counted(results.trials(), "trial") + ", " + Words.network(results.checkpointLoop()) + ", parameters "
+            + results.parametersDigest();
     return Figure.of(name, title + ", condition " + (task + 1), origin, pages).withWidth(widthPt);
   }
 
@@ -189,7 +190,8 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
       return results.name(neuron) + ", no target";
     }
     double correlation = TargetCorrelation.of(Vectors.select(target, known), Vectors.select(model, known));
-    return results.name(neuron) + (Double.isNaN(correlation) ? ", r undefined" : Words.format(", r = %.2f", correlation).replace('-', '\u2212'));
+    return results.name(neuron)
+        + (Double.isNaN(correlation) ? ", r undefined" : Words.format(", r = %.2f", correlation).replace('-', '\u2212'));
   }
 
   private TestResults.Task trials() {

@@ -73,7 +73,8 @@ public final class PerturbationFigures {
   }
 
   private Figure recovery() {
-    List<Series> series = List.of(zero(), Series.level(WITHOUT, Colours.BLACK, x, 1), defined(WITH, Colours.BLUE, results.recovery().course()));
+    List<Series> series =
+        List.of(zero(), Series.level(WITHOUT, Colours.BLACK, x, 1), defined(WITH, Colours.BLUE, results.recovery().course()));
     Panel panel = Panel.around("", x, "difference between conditions", shaded(series));
     Grid grid = Grid.of(1, ROW_PT, List.of(), List.of(panel));
     return figure("-recovery", List.of(grid), List.of(results.choice().change().text(), "Recovery in the network"));

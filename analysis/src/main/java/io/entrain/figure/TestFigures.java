@@ -126,7 +126,8 @@ public final class TestFigures {
       middleFirst.forEach(neuron -> turn.put(neuron, middleFirst.indexOf(neuron)));
     }
     List<Integer> chosen =
-        IntStream.of(ranked).boxed().sorted(Comparator.comparingInt(neuron -> turn.getOrDefault(neuron, 0))).limit(TYPICAL_NEURONS).toList();
+        IntStream.of(ranked).boxed().sorted(Comparator.comparingInt(neuron -> turn.getOrDefault(neuron, 0))).limit(TYPICAL_NEURONS)
+            .toList();
     return IntStream.of(ranked).filter(chosen::contains).toArray();
   }
 

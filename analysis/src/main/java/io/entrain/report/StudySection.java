@@ -42,8 +42,10 @@ record StudySection(Path directory, List<FoldScore> scores) {
       Optional.ofNullable(byName.get(name)).ifPresent(score -> describe(score, fit));
     }
     FoldMeans means = FoldMeans.of(scores);
-    json.putObject("means").<ObjectNode>set("explained", Json.of(means.explained())).<ObjectNode>set("psth_baseline", Json.of(means.psthBaseline()))
-        .<ObjectNode>set("denoised_baseline", Json.of(means.denoisedBaseline())).set("denoised_difference", Json.of(means.denoisedDifference()));
+    json.putObject("means").<ObjectNode>set("explained", Json.of(means.explained()))
+        .<ObjectNode>set("psth_baseline", Json.of(means.psthBaseline()))
+        .<ObjectNode>set("denoised_baseline", Json.of(means.denoisedBaseline()))
+        .set("denoised_difference", Json.of(means.denoisedDifference()));
     NetworkReleases.mixture(scores.stream().map(FoldScore::directory).toList()).ifPresent(text -> json.put("release_warning", text));
     addGroups(json, "areas");
     addGroups(json, "sessions");

@@ -3,7 +3,9 @@ package io.entrain.result;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.entrain.result.Table.Tone;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -26,13 +28,26 @@ public record Document(
   /** The name of the field that has the document in a result in JSON. */
   public static final String FIELD = "document";
 
-  /** A command for the same directory. {@code options}: as they are typed in a shell; may be empty. */
-  public record Step(String label, String command, String options) {}
+  /** A command for the same directory, with the values of its options by their names. */
+  public record Step(String label, String command, Map<String, String> options) {
+
+    public static final Step REPORT = new Step("Report", "report", Map.of());
+
+    /** Silences some neurons for a period. */
+    public static Step silencing(String neurons, String from, String to) {
+      Map<String, String> options = new LinkedHashMap<>();
+      options.put("silence", neurons);
+      options.put("from", from);
+      options.put("to", to);
+      return new Step("Next", "perturb", options);
+    }
+  }
 
   /** An answer without anything else yet. {@code header}: that of the findings. */
   public static Document of(String answer, String subject, String... header) {
     return new Document(
-        answer, subject, Table.of("", header), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        answer, subject, Table.of("", header), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+        new ArrayList<>());
   }
 
   /** Adds a row with a name, a finding, and the numbers behind it. */

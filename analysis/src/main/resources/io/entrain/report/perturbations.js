@@ -11,7 +11,8 @@ const Perturbations = () => {
     const period = (table.course?.recovery_period_ms ?? []).map(ms => fixed(ms + (data.test ? startMs() : 0), 0)).join(" to ");
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`, brainRange(table.range_low_hz[row], table.range_high_hz[row]),
-      html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>: ${withFlags(table.explanation[row])}`,
+      html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>${
+        !table.document.answer && `: ${withFlags(table.explanation[row])}`}`,
       html`${recovery != null && `${fixed(100 * recovery, 0)}\u00a0±\u00a0${fixed(100 * error, 0)}\u00a0%${period && `, ${period} ms`}`}`];
   }));
   // A result that was stored without its figures gets some from its time courses.
@@ -34,7 +35,8 @@ const Perturbations = () => {
       ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true },
       { name: "recovery in the network", wide: true }]} />
     ${data.perturbations.map(table => html`<${Result} result=${table.document} />`)}
-    ${figures.length > 0 && html`<p class="soft">These figures show the mean rate of the neurons that are neither perturbed nor hidden; of pooled sessions, only those
+    ${figures.length > 0 && html`<p class="soft">These figures show the mean rate of the neurons that are neither perturbed nor hidden;
+      of pooled sessions, only those
       count that can show the effect. Figures of perturbations with a recovery also show how much of the difference between conditions is
       left. Dashed lines enclose the perturbation.</p>
     <div class="charts">${figures.map(figure => html`<${Chart} ...${figure}

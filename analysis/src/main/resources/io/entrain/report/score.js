@@ -44,14 +44,13 @@ const Verdicts = () => {
   const { fit } = data;
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
   const score = fit.single_trials;
-  return html`<section id="verdicts"><h2>Checks and notes</h2>
+  return html`<section id="verdicts"><h2>Checks and notes</h2><${Result} result=${fit.document} />
     ${doubt || fit.check === "failed" ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
       ${withFlags(doubt?.message ?? "The weights are not two standard errors above the threshold.")} ${score?.rule}</p>`
     : fit.passed && html`<p><strong>Connectivity check: ${fit.check}.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
       ${" "}(shuffle control ${fixed(score.chance, 3)}).
       ${score.factors == null ? " " : ` Shared factors without any connection reach r = ${fixed(score.factors, 3)}. `}
-      Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}
-    <${Result} result=${fit.document} /></section>`;
+      Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}</section>`;
 };
 
 /** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */

@@ -50,9 +50,12 @@ final class AnalyseDocument {
   static Document ofAgreement(AnalyseJob.Result result) {
     List<String> names = result.networks().stream().map(network -> network.directory().toString()).toList();
     Document document = Document
-        .of("This is how far the " + names.size() + " networks agree.", "", "FIRST", "SECOND", "CORRELATION OF", "", "EXPECTED OF EQUAL NETWORKS");
+        .of(
+            "This is how far the " + names.size() + " networks agree.", "", "FIRST", "SECOND", "CORRELATION OF", "",
+            "EXPECTED OF EQUAL NETWORKS");
     for (Agreement pair : result.agreement()) {
-      document.findings().add(names.get(pair.first()), names.get(pair.second()), pair.what(), two(pair.correlation()), two(pair.expected()));
+      document.findings()
+          .add(names.get(pair.first()), names.get(pair.second()), pair.what(), two(pair.correlation()), two(pair.expected()));
     }
     List<NetworkAnalysis> analyses = result.networks().stream().map(AnalyseJob.Network::analysis).toList();
     document.attachments().add(Attachment.figure(() -> AnalysisFigures.agreement(analyses, names)));
@@ -73,7 +76,8 @@ final class AnalyseDocument {
         "CONDITION", "POPULATION", "PC 1", "PC 2", "PC 3");
     for (PrincipalComponents each : populations) {
       IntFunction<String> cell = k -> two(each.correlations()[k]) + " (" + Words.wholePercent(each.shares()[k]) + ")";
-      table.add(String.valueOf(each.task() + 1), each.population() + " (" + each.neurons() + ")", cell.apply(0), cell.apply(1), cell.apply(2));
+      table.add(
+          String.valueOf(each.task() + 1), each.population() + " (" + each.neurons() + ")", cell.apply(0), cell.apply(1), cell.apply(2));
     }
   }
 

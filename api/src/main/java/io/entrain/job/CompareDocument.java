@@ -76,7 +76,9 @@ public final class CompareDocument {
   }
 
   public static String whyNotJudged(boolean drifts) {
-    return drifts ? "the recording drifts, so that even the baseline misses the held-out trials." : "the held-out trials have too little signal.";
+    return drifts
+        ? "the recording drifts, so that even the baseline misses the held-out trials."
+        : "the held-out trials have too little signal.";
   }
 
   /** How a network compares with its baseline, as the end of a sentence. */
@@ -109,7 +111,8 @@ public final class CompareDocument {
       return;
     }
     String trials = "; %d trials of fold %d".formatted(score.trialCount(), compared.heldOutFold());
-    document.finding("Held-out R\u00b2", value, Tone.BOLD, baseline(score.explainedByDenoised().value(), score.explainedByMean().value()) + trials);
+    document.finding(
+        "Held-out R\u00b2", value, Tone.BOLD, baseline(score.explainedByDenoised().value(), score.explainedByMean().value()) + trials);
     if (Math.max(score.explained().value(), score.baseline().value()) > MAX_USUAL_SCORE) {
       document.note("A score can exceed 100 %, because the noise that is subtracted is an estimate.");
     }
@@ -153,7 +156,9 @@ public final class CompareDocument {
           (trials, own) -> table.add(
               "in " + trials.replace(' ', '-') + " trials", two(own.fanoFactor()), two(own.noiseCorrelationMatch()),
               Words.percent(own.sharedVariance())));
-      table.say("These are counts in windows of %d ms, of the %d neurons above 1 Hz.".formatted(Math.round(variability.windowMs()), variability.neurons()));
+      table.say(
+          "These are counts in windows of %d ms, of the %d neurons above 1 Hz."
+              .formatted(Math.round(variability.windowMs()), variability.neurons()));
       table.say("Judge single trials by this table. The median correlation of counts is near 0 even if neurons share much variance.");
     });
     Table stimulations = document.detail("", "STIMULATION", "TRIALS", "CHANGE (HZ)", "RECORDED", "CORRELATION", "CEILING", "SHUFFLED");
@@ -179,7 +184,8 @@ public final class CompareDocument {
         "RECORDED TRIALS", "NEURONS", "EXPLAINABLE VARIANCE", "NETWORK", compared.results().baseline().toUpperCase(Locale.ROOT));
     for (VarianceShare share : shares) {
       table.add(
-          share.trials() + " (" + share.trialCount() + ")", share.neurons() + " (" + share.neuronCount() + ")", percent(share.explainable()),
+          share.trials() + " (" + share.trialCount() + ")", share.neurons() + " (" + share.neuronCount() + ")",
+          percent(share.explainable()),
           percent(share.explained()), percent(share.explainedByMean()));
     }
     compared.denoising().ifPresent(method -> table.say("Denoised baseline: " + percent(score.explainedByDenoised()) + ", from " + method));
@@ -207,7 +213,8 @@ public final class CompareDocument {
           SafeText.printable(share.neurons()), String.valueOf(share.neuronCount()), String.valueOf(share.trialCount()),
           percent(share.explained()), percent(share.baseline()));
     }
-    Quantiles scores = Quantiles.of(sessions.stream().filter(VarianceShare::hasScore).mapToDouble(each -> each.explained().value()).toArray());
+    Quantiles scores =
+        Quantiles.of(sessions.stream().filter(VarianceShare::hasScore).mapToDouble(each -> each.explained().value()).toArray());
     if (scores.count() > 1) {
       table.say(
           Words.format(
@@ -231,14 +238,16 @@ public final class CompareDocument {
     table.say("The Fano factor and the correlation above are those of counts in whole trials.");
     table.say("The Kolmogorov-Smirnov (KS) statistic is 0 for equal distributions, and 1 if they do not overlap.");
     String scored = " (" + results.scoredTrials() + " trials)";
-    String ceiling = Quantiles.of(comparison.ceiling()).count() == 0 ? "" : "; at most " + median(comparison.ceiling()) + " can be expected";
+    String ceiling =
+        Quantiles.of(comparison.ceiling()).count() == 0 ? "" : "; at most " + median(comparison.ceiling()) + " can be expected";
     table.say("correlation of responses: median " + median(comparison.correlation()) + ceiling + scored);
     double bits = Quantiles.of(comparison.bitsPerSpike()).median();
     if (!Double.isNaN(bits)) {
       table.say(Words.format("bits per spike: median %.3f", bits) + scored);
     }
     if (bits < 0) {
-      table.say("Below 0: most neurons are predicted worse than by their mean rate. In the explained variance, strong responses count most.");
+      table.say(
+          "Below 0: most neurons are predicted worse than by their mean rate. In the explained variance, strong responses count most.");
     }
     InputBalance balance = results.balance();
     if (Quantiles.of(balance.excitation()).count() > 0) {

@@ -47,7 +47,8 @@ public final class EffectRows {
   /** Adds a row under the {@link #header}. */
   public static void add(Table table, String first, EffectVerdict effect, String verdict) {
     table.add(
-        4, tone(effect), first, Words.format("%.2f", effect.rateHz()), hz(new Estimate(effect.changeHz(), effect.highHz() - effect.changeHz())),
+        4, tone(effect), first, Words.format("%.2f", effect.rateHz()),
+        hz(new Estimate(effect.changeHz(), effect.highHz() - effect.changeHz())),
         range(List.of(effect)), verdict);
   }
 

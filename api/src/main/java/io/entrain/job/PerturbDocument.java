@@ -58,7 +58,9 @@ final class PerturbDocument {
     verdicts.forEach(each -> EffectRows.add(document.findings(), group(each), each, word(each) + " " + rows.footnote(each)));
     recovery(effect).ifPresent(text -> document.note("Recovery in the network: " + text));
     if (!effect.sessions().isEmpty()) {
-      document.note("Of the effects in single sessions, " + EffectRows.determined(effect.sessions().stream().map(SessionEffect::effect).toList()) + ".");
+      document.note(
+          "Of the effects in single sessions, " + EffectRows.determined(effect.sessions().stream().map(SessionEffect::effect).toList())
+              + ".");
     }
     if (!results.controls().isEmpty()) {
       document.note(controls(results));
@@ -94,7 +96,8 @@ final class PerturbDocument {
       for (EffectVerdict each : effect.verdicts()) {
         String brain = each.hasRange() || each.trialsNeeded() != null ? EffectRows.range(List.of(each)) : word(each);
         document.findings().add(
-            4, EffectRows.tone(each), effect.title(), SafeText.printableWords(each.group()), effect.period(), EffectRows.hz(each.changeHz()),
+            4, EffectRows.tone(each), effect.title(), SafeText.printableWords(each.group()), effect.period(),
+            EffectRows.hz(each.changeHz()),
             brain + " " + rows.footnote(each));
       }
     }
@@ -108,11 +111,12 @@ final class PerturbDocument {
   private static String answer(List<EffectVerdict> largestFirst) {
     EffectVerdict largest = largestFirst.getFirst();
     String noise = largest.withinNoise() ? " (within its noise)" : "";
-    String brain = largest.hasRange() ? " In the recorded brain, it is " + EffectRows.range(List.of(largest)) + " Hz." : switch (largest.reason()) {
-      case NO_RECORDING, ENDS_IN_STIMULUS -> "";
-      case SIGN_ONLY -> " Recorded trials show this sign.";
-      default -> largest.verdict() == Verdict.DOUBTED ? " Do not rely on it." : " That in the brain is not determined.";
-    };
+    String brain =
+        largest.hasRange() ? " In the recorded brain, it is " + EffectRows.range(List.of(largest)) + " Hz." : switch (largest.reason()) {
+          case NO_RECORDING, ENDS_IN_STIMULUS -> "";
+          case SIGN_ONLY -> " Recorded trials show this sign.";
+          default -> largest.verdict() == Verdict.DOUBTED ? " Do not rely on it." : " That in the brain is not determined.";
+        };
     return "%s %s Hz in the network%s.%s"
         .formatted(EffectRows.change(largest.group(), largestFirst.size()), EffectRows.hz(largest.changeHz()), noise, brain);
   }
@@ -199,14 +203,16 @@ final class PerturbDocument {
       String title = "The largest effects by session; all are in " + effect.files().getLast().getFileName();
       Table table = document.detail(title, EffectRows.header("SESSION: GROUP"));
       EffectRows.largestFirst(reached, row -> row.effect().changeHz()).stream().limit(MAX_SESSION_ROWS).forEach(
-          row -> EffectRows.add(table, SafeText.printableWords(row.session()) + ": " + group(row.effect()), row.effect(), row.effect().verdictText()));
+          row -> EffectRows
+              .add(table, SafeText.printableWords(row.session()) + ": " + group(row.effect()), row.effect(), row.effect().verdictText()));
     }
   }
 
   private static void addCondition(PerturbJob.Effect effect, int task, Document document) {
     TaskEffects effects = effect.results().tasks().get(task);
     Effect perturbed = effects.perturbation();
-    String name = effect.recorded().map(RecordedTrials::conditions).filter(names -> task < names.size()).map(names -> names.get(task)).orElse("");
+    String name =
+        effect.recorded().map(RecordedTrials::conditions).filter(names -> task < names.size()).map(names -> names.get(task)).orElse("");
     Table table = document.detail(
         "Condition " + (task + 1) + (name.isEmpty() ? "" : ": " + name),
         "PERIOD", "CHANGE OF RATE (" + perturbed.neurons() + " NEURONS)", "BEYOND 3 S.E.", "SHAM", "CONTROLS", "CORRELATION WITH TARGETS");
@@ -227,14 +233,17 @@ final class PerturbDocument {
     }
     double halfTimeMs = effects.halfTimeMs();
     if (!Double.isNaN(halfTimeMs)) {
-      table.say("half of the effect is gone " + (Double.isInfinite(halfTimeMs) ? "only after the trial" : Words.format("after %.0f ms", halfTimeMs)));
+      table.say(
+          "half of the effect is gone "
+              + (Double.isInfinite(halfTimeMs) ? "only after the trial" : Words.format("after %.0f ms", halfTimeMs)));
     }
     if (effect.results().tasks().size() > 1) {
       addPosition(task, perturbed.position(), String.join(", ", positions), table);
     }
     if (perturbed.events() > 0) {
       table.say(
-          "not included: " + perturbed.events() + " pairs with a population event, in which the rate changed by " + hz(perturbed.eventChangeHz()));
+          "not included: " + perturbed.events() + " pairs with a population event, in which the rate changed by "
+              + hz(perturbed.eventChangeHz()));
     }
   }
 

@@ -35,7 +35,9 @@ final class TestDocument {
           "Explained variance", Words.wholePercent(Vectors.mean(tasks, TestCorrelations::explainedShare)), Tone.PLAIN,
           "of the targets, in " + results.trials() + " trials with frozen weights");
     }
-    document.finding("Firing rate", Words.number("%.1f Hz", Vectors.mean(results.tasks(), TestResults.Task::meanRateHz)), Tone.PLAIN, "mean over neurons");
+    document.finding(
+        "Firing rate", Words.number("%.1f Hz", Vectors.mean(results.tasks(), TestResults.Task::meanRateHz)), Tone.PLAIN,
+        "mean over neurons");
     Warning.notes(result.warnings()).forEach(document::note);
     for (int task = 0; task < tasks.size(); task++) {
       addCondition(results, task, document);
@@ -53,7 +55,8 @@ final class TestDocument {
     if (results.trials() > 1) {
       lines.say("  correlation of the mean over trials: " + text(correlations.meanOfTrials()));
     }
-    results.areas().forEach((area, neurons) -> lines.say("    in " + area + ": " + text(Vectors.select(correlations.meanOfTrials(), neurons))));
+    results.areas()
+        .forEach((area, neurons) -> lines.say("    in " + area + ": " + text(Vectors.select(correlations.meanOfTrials(), neurons))));
     correlations.explained().ifPresent(explained -> {
       lines.say("  explained variance of the targets: " + text(explained));
       results.areas().forEach((area, neurons) -> lines.say("    in " + area + ": " + text(explained.select(neurons))));
@@ -78,7 +81,8 @@ final class TestDocument {
   }
 
   private static String text(InputBalance balance) {
-    return Words.format("excitation %.3f, inhibition %.3f", Summary.of(balance.excitation()).mean(), Summary.of(balance.inhibition()).mean());
+    return Words
+        .format("excitation %.3f, inhibition %.3f", Summary.of(balance.excitation()).mean(), Summary.of(balance.inhibition()).mean());
   }
 
   private static String text(double[] correlations) {

@@ -49,6 +49,7 @@ public final class SweepFigure {
     Panel panel = new Panel("", Axis.around("explained variance of the targets", shown), Axis.named("", labels), series);
     boolean wide = labels.stream().anyMatch(label -> label.length() > MAX_LABEL_LENGTH_IN_A_COLUMN);
     Grid grid = Grid.of(1, ROW_PT * kinds.size(), List.of(), List.of(panel));
-    return List.of(Figure.of("sweep", "Sweep", kinds.size() + " kinds of networks", grid).withWidth(wide ? Figure.PAGE_PT : Figure.COLUMN_PT));
+    return List
+        .of(Figure.of("sweep", "Sweep", kinds.size() + " kinds of networks", grid).withWidth(wide ? Figure.PAGE_PT : Figure.COLUMN_PT));
   }
 }

@@ -90,7 +90,7 @@ final class Legend {
     canvas.setStroke(Theme.stroke(series));
     switch (series.kind()) {
       case LINE, DASHED_LINE, LINE_WITH_POINTS, MARKS ->
-        canvas.draw(new Line2D.Double(area.getX(), area.getCenterY(), area.getMaxX(), area.getCenterY()));
+          canvas.draw(new Line2D.Double(area.getX(), area.getCenterY(), area.getMaxX(), area.getCenterY()));
       case POINTS -> canvas.fill(new Ellipse2D.Double(area.getX(), area.getCenterY() - POINT_WIDTH / 2, POINT_WIDTH, POINT_WIDTH));
       case HEAT_MAP -> HeatMap.draw(new double[][] {Vectors.of(HEAT_STEPS, step -> step / (HEAT_STEPS - 1.0))}, canvas, area);
       case BAND, SPAN -> {}

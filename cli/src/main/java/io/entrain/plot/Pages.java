@@ -63,7 +63,8 @@ record Pages(Figure figure) {
       double x = area.getX() + MARGIN + index % grid.columns() * cellWidth;
       double y = area.getY() + MARGIN + Math.floorDiv(index, grid.columns()) * cellHeight;
       Legend legend = new Legend(List.of(), List.of(panel), canvas, width);
-      Rectangle2D axes = new Rectangle2D.Double(x + LEFT, y + TITLE + legend.height(), width, cellHeight - BOTTOM - TITLE - legend.height());
+      Rectangle2D axes =
+          new Rectangle2D.Double(x + LEFT, y + TITLE + legend.height(), width, cellHeight - BOTTOM - TITLE - legend.height());
       new Label(Character.toString('a' + index), Typeface.size(LETTER_FONT)).drawFrom(canvas, x, y + TITLE / 2);
       Label.within(panel.title(), width, canvas).drawCentred(canvas, axes.getCenterX(), y + TITLE / 2);
       legend.draw(axes.getX(), y + TITLE - 2);

@@ -68,7 +68,8 @@ final class PanelGrid {
     double left = area.getX() + MARGIN + LABEL_STRIP;
     double right = area.getMaxX() - MARGIN - COLUMN_GAP;
     boolean sharesYLabel = panels.stream().map(panel -> panel.y().label()).distinct().count() == 1;
-    double gap = COLUMN_GAP + (sharesYLabel || IntStream.range(0, panels.size()).noneMatch(i -> i % columns > 0 && hasYLabel(i)) ? 0 : LABEL_STRIP);
+    double gap =
+        COLUMN_GAP + (sharesYLabel || IntStream.range(0, panels.size()).noneMatch(i -> i % columns > 0 && hasYLabel(i)) ? 0 : LABEL_STRIP);
     double width = (right - left - Arrays.stream(tickWidths).sum() - (columns - 1) * gap) / columns;
     List<List<Label>> titles =
         panels.stream().map(panel -> new Label(panel.title(), Typeface.size(Theme.TITLE_FONT)).lines(width + COLUMN_GAP, canvas)).toList();

@@ -95,7 +95,8 @@ final class Plots {
       if (onColours) {
         plot.addDomainMarker(new ValueMarker(x, Color.WHITE, HALO), Layer.BACKGROUND);
       }
-      plot.addDomainMarker(new ValueMarker(x, onColours ? Color.BLACK : Color.decode(series.colour()), Theme.stroke(series)), Layer.BACKGROUND);
+      plot.addDomainMarker(
+          new ValueMarker(x, onColours ? Color.BLACK : Color.decode(series.colour()), Theme.stroke(series)), Layer.BACKGROUND);
     }
   }
 

@@ -30,7 +30,8 @@ final class ResourcesFigure {
         new Quantity("memory (GiB)", sample -> ResourceSample.gib(sample.memory()), sample -> ResourceSample.gib(sample.machineMemory())),
         new Quantity("processors (W)", _ -> Double.NaN, sample -> sample.watts().orElse(Double.NaN)),
         new Quantity("busy GPUs", _ -> Double.NaN, sample -> sample.gpus().isEmpty() ? Double.NaN : sample.allGpus().load()),
-        new Quantity("GPUs (W)", _ -> Double.NaN, sample -> sample.gpus().isEmpty() ? Double.NaN : sample.allGpus().watts().orElse(Double.NaN)));
+        new Quantity(
+            "GPUs (W)", _ -> Double.NaN, sample -> sample.gpus().isEmpty() ? Double.NaN : sample.allGpus().watts().orElse(Double.NaN)));
     boolean inMinutes = rows.getLast().trainedSeconds() > 2 * SECONDS_PER_MINUTE;
     double[] times = rows.stream().mapToDouble(row -> row.trainedSeconds() / (inMinutes ? SECONDS_PER_MINUTE : 1)).toArray();
     Axis x = Axis.fromZero("time of training " + (inMinutes ? "(min)" : "(s)"), times);

@@ -64,7 +64,7 @@ class NewConditionsIT {
   void shouldPredictTrialsWithALaterEvent() throws IOException {
     CommandRun test = CommandRun.of("perturb", network, "--shift", "go: 150ms", "-n", 30, "--spikes", "all");
     assertThat(test.code()).as(test.err()).isZero();
-    assertThat(test.out()).startsWith("shift go: 150 ms, ").contains(": other inputs, 30 pairs of trials")
+    assertThat(test.out()).contains("\nshift go: 150 ms, ").contains(": other inputs", "30 pairs of trials")
         .contains(Path.of("perturbations", "shift-go-150-ms", "spikes.h5").toString());
     JsonNode late = compare("late.h5", "shift-go-150-ms");
     JsonNode learned = compare("learned.h5", "shift-go-150-ms");

@@ -78,14 +78,16 @@ final class ArchitectureTest {
     "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.output", "io.entrain.checkpoint", "io.entrain.metrics",
     "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
     "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
-    "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.figure", "io.entrain.table", "io.entrain.report", "io.entrain.sweep",
+    "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.figure", "io.entrain.table", "io.entrain.report",
+    "io.entrain.sweep",
     "io.entrain"
   };
 
   /** The packages that compute, store or show means over neurons. */
   private static final String[] RESULTS = {
     "io.entrain.metrics", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.analysis", "io.entrain.verdict",
-    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.figure", "io.entrain.plot", "io.entrain.cli.."
+    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.figure", "io.entrain.plot",
+    "io.entrain.cli.."
   };
 
   /** Commands that write no results: they show parameters, check or measure this machine, or hand the Java API to the user. */

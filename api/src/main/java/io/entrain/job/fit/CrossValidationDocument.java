@@ -12,6 +12,7 @@ import io.entrain.result.Table;
 import io.entrain.result.Table.Tone;
 import io.entrain.result.Words;
 import io.entrain.verdict.ConnectivityCheck;
+import java.util.Map;
 import java.util.Optional;
 
 /** The result of {@code cross-validate}. */
@@ -52,9 +53,9 @@ final class CrossValidationDocument {
       }
     }
     if (always) {
-      document.next().add(new Step("Next", "perturb", "--silence 10%"));
+      document.next().add(new Step("Next", "perturb", Map.of("silence", "10%")));
     }
-    document.next().add(new Step("Report", "report", ""));
+    document.next().add(Step.REPORT);
     return document;
   }
 

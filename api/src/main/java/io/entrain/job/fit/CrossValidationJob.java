@@ -96,6 +96,7 @@ public final class CrossValidationJob {
     public @Nullable Document document() {
       return complete ? CrossValidationDocument.of(this) : null;
     }
+
     /** The mean over the fits of their scores with cut synapses; null unless all of them have these. */
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public @Nullable Ablation ablation() {
@@ -336,8 +337,10 @@ public final class CrossValidationJob {
     }
     boolean complete = fits.size() == plan.folds() * plan.seeds();
     return new Result(
-        complete, scores, means.explained(), means.psthBaseline(), means.psthDifference(), means.denoisedBaseline(), means.denoisedDifference(),
-        complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings(), started(plan).description());
+        complete, scores, means.explained(), means.psthBaseline(), means.psthDifference(), means.denoisedBaseline(),
+        means.denoisedDifference(),
+        complete ? List.of(FoldTables.writeScores(scores, plan.recording(), directory)) : List.of(), reporter.warnings(),
+        started(plan).description());
   }
 
   /** The fits as tasks for a cluster. */

@@ -40,7 +40,8 @@ final class FitDocument {
     Optional<CompareJob.Result> comparison = fit.comparison();
     String answer = failed
         ? "The fit has failed: the network explains much less than its baseline."
-        : comparison.map(CompareDocument::answer).orElse("The network is trained, but has no held-out score: the recording has only mean rates.");
+        : comparison.map(CompareDocument::answer)
+            .orElse("The network is trained, but has no held-out score: the recording has only mean rates.");
     int hidden = fit.ablation().map(Ablation::hiddenNeurons).orElse(0);
     Document document = Document.of(answer, recording(fit.recording()) + (hidden > 0 ? "; " + hidden + " hidden neurons" : ""));
     Table about = document.detail("");
@@ -65,14 +66,14 @@ final class FitDocument {
     addWarnings(fit, warnings, document, about);
 
     if (!failed && fit.generatesActivity()) {
-      document.next().add(new Step("Next", "perturb", recoveryOptions(fit.recording().session().timing())));
+      document.next().add(recoveryStep(fit.recording().session().timing()));
     } else if (!failed && fit.determined() && fit.misaligned()) {
       about.say("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
     } else if (!failed && fit.determined()) {
       String event = fit.recording().trials().names().getFirst();
-      document.next().add(new Step("Next", "perturb", "--silence 10%% --from %s+200ms --to %1$s+400ms".formatted(event)));
+      document.next().add(Step.silencing("10%", event + "+200ms", event + "+400ms"));
     }
-    document.next().add(new Step("Report", "report", ""));
+    document.next().add(Step.REPORT);
     return document;
   }
 
@@ -100,11 +101,14 @@ final class FitDocument {
   private static Optional<String> missingScore(CompareJob.Result compared) {
     VarianceShare score = compared.results().score();
     if (Double.isNaN(score.explainable().value())) {
-      return Optional.of("No condition has two held-out trials, so it is not known how much the network explains: convert with fewer `folds`.")
+      return Optional
+          .of("No condition has two held-out trials, so it is not known how much the network explains: convert with fewer `folds`.")
           .filter(_ -> compared.heldOutFold() > 0);
     }
     return Optional
-        .of("These " + score.trialCount() + " trials contain too little signal to judge the network: record more trials, or convert with fewer `folds`.")
+        .of(
+            "These " + score.trialCount()
+                + " trials contain too little signal to judge the network: record more trials, or convert with fewer `folds`.")
         .filter(_ -> !score.hasSignal());
   }
 
@@ -136,7 +140,8 @@ final class FitDocument {
   private static void addConnectivity(FitJob.Evaluation fit, List<Warning> warnings, Document document) {
     Optional<SingleTrialScore> score = fit.comparison().flatMap(CompareJob.Result::singleTrials);
     Optional<Warning> doubt = Warning.first(warnings, Kind.UNDETERMINED_WEIGHTS);
-    ConnectivityCheck check = ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), Warning.first(warnings, Kind.FAILED_FIT).isPresent());
+    ConnectivityCheck check =
+        ConnectivityCheck.of(score.isPresent(), doubt.isPresent(), Warning.first(warnings, Kind.FAILED_FIT).isPresent());
     String evidence = score.filter(known -> !Double.isNaN(known.error()))
         .map(known -> Words.format("r = %.3f, needs %.3f; ", known.network(), known.needed())).orElse("");
     switch (check) {
@@ -157,7 +162,8 @@ final class FitDocument {
   }
 
   static void addUncheckedConnectivity(boolean pulses, Document document) {
-    document.finding("Connectivity", "not checked", Tone.DOUBT, pulses ? "pulses learn mean responses only" : "the weights may be arbitrary");
+    document
+        .finding("Connectivity", "not checked", Tone.DOUBT, pulses ? "pulses learn mean responses only" : "the weights may be arbitrary");
   }
 
   /** A warning is only a detail if the answer or a finding says the same. Notes on couplings come last. */
@@ -182,11 +188,11 @@ final class FitDocument {
   }
 
   /** Silences half of a network for up to 400 ms, which its synapses cannot bridge, and leaves it time to recover. */
-  private static String recoveryOptions(Timing timing) {
+  private static Step recoveryStep(Timing timing) {
     long lengthMs = Math.round(1000 * timing.rows() * timing.binWidthS());
     long startMs = Math.round(1000 * timing.startS());
     long eventMs = startMs < 0 && -startMs <= lengthMs / 2 ? 0 : startMs;
     long leftMs = startMs + lengthMs - eventMs;
-    return "--silence 50%% --from %dms --to %dms".formatted(eventMs + Math.min(100, leftMs / 4), eventMs + Math.min(500, leftMs / 2));
+    return Step.silencing("50%", (eventMs + Math.min(100, leftMs / 4)) + "ms", (eventMs + Math.min(500, leftMs / 2)) + "ms");
   }
 }

@@ -51,7 +51,8 @@ final class PerturbFoldsDocument {
       document.note(after + ": " + EffectRows.spread(recovery.fits().stream().map(Estimate::mean).toList()) + " in the networks.");
       String fits = recovery.fits().stream().map(fit -> Words.wholePercent(fit.mean(), fit.error())).collect(Collectors.joining(", "));
       more.say(
-          after + ", in the order of the fits: " + fits + " of the usual difference between the conditions" + EffectRows.draws(recovery.draws())
+          after + ", in the order of the fits: " + fits + " of the usual difference between the conditions"
+              + EffectRows.draws(recovery.draws())
               + ".");
     }
     for (UnitAgreement each : result.agreement()) {

@@ -110,10 +110,10 @@ record Quickstart(Path directory, @Nullable Integer threads, Format format, Scre
         return ExitCode.INTERRUPTED;
       }
       Path report = ReportJob.run(ReportRequest.of(network), console.context(threads)).file();
-      String silence = "--silence %s --from %s --to %s"
-          .formatted(SafeText.shellWord(ExampleSession.LIGHT.units()), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());
+      Document.Step silence = Document.Step.silencing(ExampleSession.LIGHT.units(), ExampleSession.LIGHT.from(), ExampleSession.LIGHT.to());
       String subject = "In this synthetic recording, area A drives area B. It has " + document.get().subject();
-      console.print(document.get().withSubject(subject).withNext(List.of(new Document.Step("Next", "perturb", silence))), Map.of("Report", report));
+      console.print(
+          document.get().withSubject(subject).withNext(List.of(silence)), Map.of("Report", report));
       screen.line("");
       screen.line("Light silences A in some recorded trials. The next command silences A in the network, and shows how far B follows.");
       screen.line("For your own recording, begin with what Entrain reads from it:");

@@ -37,7 +37,8 @@ public final class AnalyseOutput extends JobConsole {
   public void print(AnalyseJob.Result result) {
     List<Path> directories = result.networks().stream().map(AnalyseJob.Network::directory).toList();
     for (Agreement pair : result.agreement()) {
-      screen.result(new Pair(directories.get(pair.first()), directories.get(pair.second()), pair.what(), pair.correlation(), pair.expected()));
+      screen.result(
+          new Pair(directories.get(pair.first()), directories.get(pair.second()), pair.what(), pair.correlation(), pair.expected()));
     }
     result.document().ifPresent(document -> {
       show(document, directories.getFirst(), Map.of());
@@ -59,7 +60,9 @@ public final class AnalyseOutput extends JobConsole {
     fields.put("correlation_excitatory", analysis.fromExcitatory().correlation());
     fields.put("correlation_inhibitory", analysis.fromInhibitory().correlation());
     fields.put("largest_eigenvalue", analysis.largestEigenvalue());
-    fields.put("warning", Warning.first(network.warnings(), Warning.Kind.UNDETERMINED_WEIGHTS).map(Warning::message).map(Screen::withFlags).orElse(null));
+    fields.put(
+        "warning",
+        Warning.first(network.warnings(), Warning.Kind.UNDETERMINED_WEIGHTS).map(Warning::message).map(Screen::withFlags).orElse(null));
     return fields;
   }
 }

@@ -80,7 +80,8 @@ public class JobConsole implements JobListener, AutoCloseable {
       screen.notice(Screen.withFlags(warning.message()));
       return;
     }
-    if ((holdsWarnings || screen.isBrief()) && (warning.kind() == Warning.Kind.SILENT_NETWORK || warning.kind() == Warning.Kind.SYNCHRONY)) {
+    if ((holdsWarnings || screen.isBrief())
+        && (warning.kind() == Warning.Kind.SILENT_NETWORK || warning.kind() == Warning.Kind.SYNCHRONY)) {
       screen.notice(Screen.withFlags(warning.message())); // nobody should wait for the end of such a training
     } else {
       pending.add(warning);
@@ -117,9 +118,12 @@ public class JobConsole implements JobListener, AutoCloseable {
     pending.clear();
     Map<String, Object> all = new LinkedHashMap<>();
     for (Document.Step step : document.next()) {
-      boolean keepsFormat = step.command().equals("perturb") && figures != null && figures != Format.PDF;
-      String options = step.options() + (keepsFormat ? " --format " + figures.extension() : "");
-      all.put(step.label(), String.join(" ", Screen.program(), step.command(), SafeText.shellWord(directory), options).stripTrailing());
+      StringBuilder command = new StringBuilder(String.join(" ", Screen.program(), step.command(), SafeText.shellWord(directory)));
+      step.options().forEach((name, value) -> command.append(" --").append(name).append(' ').append(SafeText.shellWord(value)));
+      if (step.command().equals("perturb") && figures != null && figures != Format.PDF) {
+        command.append(" --format ").append(figures.extension());
+      }
+      all.put(step.label(), command);
     }
     all.putAll(links);
     screen.show(document, all);

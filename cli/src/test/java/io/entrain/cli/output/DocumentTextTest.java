@@ -49,8 +49,10 @@ class DocumentTextTest {
     Document brief = Document.of("The answer.", "");
     brief.finding("Connectivity", "check failed", Tone.BAD, "r = 0.01");
     brief.finding("Recurrence", "needed", Tone.PLAIN, "0 % without it");
-    assertThat(String.join("\n", new DocumentText(brief, Map.of("Details", "log")).brief(true))).contains("\u001b[1mThe answer.", "\u001b[31mcheck failed");
-    assertThat(new DocumentText(brief, Map.of("Details", "log")).brief(true).stream().map(line -> line.replaceAll("\u001b\\[\\d+m", ""))).isEqualTo(new DocumentText(brief, Map.of("Details", "log")).brief(false));
+    assertThat(String.join("\n", new DocumentText(brief, Map.of("Details", "log")).brief(true)))
+        .contains("\u001b[1mThe answer.", "\u001b[31mcheck failed");
+    assertThat(new DocumentText(brief, Map.of("Details", "log")).brief(true).stream().map(line -> line.replaceAll("\u001b\\[\\d+m", "")))
+        .isEqualTo(new DocumentText(brief, Map.of("Details", "log")).brief(false));
   }
 
   @Test

@@ -110,7 +110,8 @@ public sealed interface JobResult {
    * @param error its standard error, over folds
    */
   record CrossValidated(
-      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double psthBaseline, List<Warning> warnings, @Nullable ObjectNode document)
+      List<Score> fits, @Nullable Double explained, @Nullable Double error, @Nullable Double psthBaseline, List<Warning> warnings,
+      @Nullable ObjectNode document)
       implements JobResult {
     static Optional<JobResult> of(CrossValidationJob.Result result) {
       List<Score> fits = result.fits().stream()
@@ -156,7 +157,8 @@ public sealed interface JobResult {
   }
 
   /** Of {@code test}. {@code checkpointLoop}: 0 for the untrained network. */
-  record Tested(int checkpointLoop, int trials, List<Measures> tasks, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
+  record Tested(int checkpointLoop, int trials, List<Measures> tasks, List<Warning> warnings, @Nullable ObjectNode document)
+      implements JobResult {
     static Tested of(TestJob.Result result) {
       TestResults test = result.results();
       List<Measures> tasks = IntStream.range(0, test.tasks().size()).mapToObj(task -> {
