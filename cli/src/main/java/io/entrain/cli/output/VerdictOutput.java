@@ -4,7 +4,6 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.PerturbFoldsJob;
-import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
