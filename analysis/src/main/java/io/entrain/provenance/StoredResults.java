@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
+import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.checkpoint.WeightsId;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
@@ -20,7 +21,9 @@ import io.entrain.upgrade.EarlierResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -35,6 +38,8 @@ public final class StoredResults {
   public static final String COMPARISON = "comparison-variance.csv";
 
   private static final String SPIKES = SpikeFormat.SONATA.fileName();
+  /** Without checkpoints, only the weights of so many last loops are known, so that a curve of any length fits into memory. */
+  private static final int MAX_KNOWN_LOOPS = 10_000;
 
   private final Path directory;
   private final String parametersDigest;
@@ -102,10 +107,17 @@ public final class StoredResults {
   /** Newest first. If all checkpoints were deleted to save space, the learning curve still says which weights the training had. */
   private static List<Checkpoint> checkpoints(Path directory, String parametersDigest) {
     List<Checkpoint> saved = new CheckpointStore(directory, parametersDigest).list();
-    return saved.isEmpty()
-        ? LearningCurveFile.read(directory).reversed().stream().map(loop -> new Checkpoint(loop.loop(), loop.correlations(), loop.digest()))
-            .toList()
-        : saved;
+    if (!saved.isEmpty()) {
+      return saved;
+    }
+    Deque<Checkpoint> loops = new ArrayDeque<>();
+    LearningCurveFile.forEach(directory, loop -> {
+      loops.addFirst(new Checkpoint(loop.loop(), TaskCorrelations.single(loop.score()), loop.digest()));
+      if (loops.size() > MAX_KNOWN_LOOPS) {
+        loops.removeLast();
+      }
+    });
+    return List.copyOf(loops);
   }
 
   /** The state of any result that was computed from these weights. */

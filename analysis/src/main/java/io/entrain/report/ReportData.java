@@ -33,8 +33,6 @@ import io.entrain.provenance.StoredNetwork;
 import io.entrain.provenance.StoredResult;
 import io.entrain.provenance.StoredResults;
 import io.entrain.table.FoldTables;
-import io.entrain.training.LearningCurveFile;
-import io.entrain.training.LoopSummary;
 import io.entrain.training.ShardTimesFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +43,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,10 +134,7 @@ public final class ReportData {
     json.put("feed_forward", population.feedForward());
     json.put("digest", loaded.experiment().digest());
     json.set("parameters", parameters(loaded.parameters()));
-    List<LoopSummary> loops = LearningCurveFile.read(directory);
-    if (!loops.isEmpty()) {
-      json.set("curve", curve(loops));
-    }
+    CurveSection.of(directory).ifPresent(curve -> json.set("curve", curve));
     List<SavedCheckpoint> saved = new CheckpointStore(directory, loaded.experiment().digest()).saved();
     if (!saved.isEmpty()) {
       json.set("checkpoints", checkpoints(saved));
@@ -235,31 +229,6 @@ public final class ReportData {
           .put("origin", parameter.origin());
     }
     return array;
-  }
-
-  private static ObjectNode curve(List<LoopSummary> loops) {
-    int tasks = loops.stream().mapToInt(LoopSummary::task).max().orElse(0) + 1;
-    List<Series> correlations = Stream.generate(Series::new).limit(tasks).toList();
-    Series rate = new Series();
-    Series explained = new Series();
-    Series seconds = new Series();
-    for (LoopSummary loop : loops) {
-      correlations.get(loop.task()).add(loop.loop(), loop.correlation());
-      rate.add(loop.loop(), loop.rateHz());
-      seconds.add(loop.loop(), loop.elapsedSeconds());
-      if (loop.validation() != null) {
-        explained.add(loop.loop(), loop.validation().explained().mean());
-      }
-    }
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("loops", loops.getLast().loop());
-    json.put("seconds", Series.number(loops.stream().mapToDouble(LoopSummary::elapsedSeconds).sum()));
-    ArrayNode ofTasks = json.putArray("correlation");
-    correlations.forEach(series -> ofTasks.add(series.json()));
-    json.set("explained", explained.json());
-    json.set("rate_hz", rate.json());
-    json.set("loop_s", seconds.json());
-    return json;
   }
 
   /** Newest first. */

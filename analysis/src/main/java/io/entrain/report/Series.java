@@ -17,12 +17,28 @@ final class Series {
   /** Points of a curve. A screen shows fewer. */
   private static final int MOST = 2000;
 
-  private final List<double[]> points = new ArrayList<>();
+  /** So many times the points that are shown may be collected before they are thinned. */
+  private static final int MAX_SURPLUS = 4;
+
+  private final int maxPoints;
+  private List<double[]> points = new ArrayList<>();
+
+  Series() {
+    this(MOST);
+  }
+
+  /** {@code maxPoints}: at most so many points are shown, if this is less than a screen needs. */
+  Series(int maxPoints) {
+    this.maxPoints = Math.clamp(maxPoints, 2, MOST);
+  }
 
   /** Adds a point; values that are not finite are left out. {@code x}: larger than those before. */
   void add(int x, double y) {
     if (Double.isFinite(y)) {
       points.add(new double[] {x, y});
+    }
+    if (points.size() > MAX_SURPLUS * maxPoints) {
+      points = thinned();
     }
   }
 
@@ -39,14 +55,21 @@ final class Series {
   }
 
   private List<double[]> thinned() {
-    if (points.size() <= MOST) {
+    if (points.size() <= maxPoints) {
       return points;
     }
     List<double[]> kept = new ArrayList<>();
-    int parts = MOST / 2;
-    for (int part = 0; part < parts; part++) {
-      int from = (int) ((long) part * points.size() / parts);
-      int to = (int) ((long) (part + 1) * points.size() / parts);
+    // Parts whose width is a power of two contain those of earlier calls, so thinning in between does not change the result.
+    long width = 1;
+    while (part(points.size() - 1, width) - part(0, width) >= maxPoints / 2) {
+      width *= 2;
+    }
+    int to = 0;
+    while (to < points.size()) {
+      int from = to;
+      while (to < points.size() && part(to, width) == part(from, width)) {
+        to++;
+      }
       int lowest = from;
       int highest = from;
       for (int i = from; i < to; i++) {
@@ -59,6 +82,10 @@ final class Series {
       }
     }
     return kept;
+  }
+
+  private long part(int point, long width) {
+    return (long) points.get(point)[0] / width;
   }
 
   /** A number with the digits that a figure needs; null if it is not finite. */

@@ -8,6 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class SeriesTest {
   @Test
+  void shouldSpreadThePointsOfALongCurveEvenly() {
+    Series series = new Series(100);
+    for (int loop = 1; loop <= 100_000; loop++) {
+      series.add(loop, Math.sin(loop));
+    }
+    assertThat(series.json().get("x")).hasSize(98).filteredOn(x -> x.asInt() < 10 * 2048).hasSize(20);
+  }
+
+  @Test
   void shouldKeepThePeaksOfALongCurve() {
     Series series = new Series();
     for (int loop = 1; loop <= 100_000; loop++) {

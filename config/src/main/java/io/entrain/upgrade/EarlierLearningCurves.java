@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Upgrades the learning curves of networks that were initialised before 0.2.0. Their explained variance had another definition, so it
@@ -21,26 +22,27 @@ public final class EarlierLearningCurves {
 
   private EarlierLearningCurves() {}
 
-  /** Returns the text of the table of a directory without the values of the other definition, and without the column that marks them. */
-  public static String table(Path directory, String stored) throws IOException {
-    List<String> lines = AtomicFile.completeLines(stored);
-    if (lines.isEmpty() || !isEarlier(directory, stored)) {
-      return stored;
+  /**
+   * Returns what converts each line of a table, also its header, to today's form: without the values of the other definition, and without
+   * the column that marks them.
+   */
+  public static UnaryOperator<String> lines(Path directory, Path table, String header) throws IOException {
+    if (!isEarlier(directory, table)) {
+      return UnaryOperator.identity();
     }
-    List<String> columns = List.of(lines.getFirst().split(",", -1));
-    boolean marked = columns.getLast().equals(DEFINITION);
-    StringBuilder text = new StringBuilder(lines.getFirst().replace("," + DEFINITION, "")).append('\n');
-    for (String line : lines.subList(1, lines.size())) {
-      List<String> cells = new ArrayList<>(List.of(line.split(",", -1)));
-      boolean otherDefinition = !marked || cells.removeLast().equals("1");
-      for (int column = 0; otherDefinition && column < Math.min(cells.size(), columns.size()); column++) {
-        if (columns.get(column).startsWith(EXPLAINED)) {
-          cells.set(column, "");
-        }
+    List<String> columns = List.of(header.split(",", -1));
+    return line -> line.equals(header) ? header.replace("," + DEFINITION, "") : row(line, columns);
+  }
+
+  private static String row(String line, List<String> columns) {
+    List<String> cells = new ArrayList<>(List.of(line.split(",", -1)));
+    boolean otherDefinition = !columns.getLast().equals(DEFINITION) || cells.removeLast().equals("1");
+    for (int column = 0; otherDefinition && column < Math.min(cells.size(), columns.size()); column++) {
+      if (columns.get(column).startsWith(EXPLAINED)) {
+        cells.set(column, "");
       }
-      text.append(String.join(",", cells)).append('\n');
     }
-    return text.toString();
+    return String.join(",", cells);
   }
 
   /** Keeps a copy of a stored table if training is about to replace it by its upgrade. */
@@ -51,9 +53,9 @@ public final class EarlierLearningCurves {
   }
 
   /** The copy equals the table if the training was interrupted before it had replaced that. */
-  private static boolean isEarlier(Path directory, String stored) throws IOException {
+  private static boolean isEarlier(Path directory, Path table) throws IOException {
     Path kept = directory.resolve(KEPT);
-    return wasInitialisedEarlier(directory) && (!Files.exists(kept) || Files.readString(kept, StandardCharsets.ISO_8859_1).equals(stored));
+    return wasInitialisedEarlier(directory) && (!Files.exists(kept) || Files.mismatch(kept, table) < 0);
   }
 
   /** The parameter {@code learning} came with the present definition. */

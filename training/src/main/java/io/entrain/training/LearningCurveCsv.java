@@ -1,14 +1,19 @@
 package io.entrain.training;
 
 import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.files.LineReader;
 import io.entrain.metrics.Validation;
+import io.entrain.upgrade.EarlierLearningCurves;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The learning curve as comma-separated values (RFC 4180). Loops and tasks count from 1. Correlation and number of NaN neurons are empty if
  * they were not measured. The digest has 16 hexadecimal digits. If there are several tasks, further columns have the last correlation of
- * each task. If any loop was validated, the last columns have the results. Reading gives exactly the numbers that were written.
+ * each task. If any loop was validated, the last columns have the results. Reading gives exactly the numbers that were written. An
+ * instance reads one line after the other, so that a curve of any length fits into memory.
  */
 final class LearningCurveCsv {
   private static final String HEADER = "loop,task,elapsed_s,rate_hz,correlation,nan_neurons,digest";
@@ -46,22 +52,36 @@ final class LearningCurveCsv {
   }
 
   private final Path file;
+  private final LineReader lines;
+  private final UnaryOperator<String> upgrade;
   /** Number of columns with the correlation of a task. */
   private final int taskColumns;
   private final ValidationColumns validation;
-  private final List<LoopSummary> loops = new ArrayList<>();
+  private int lineNumber = 1;
+  private @Nullable LoopSummary previous;
 
-  private LearningCurveCsv(Path file, int taskColumns, ValidationColumns validation) {
+  /**
+   * Reads the header of a table.
+   *
+   * @throws DataFileException if it is not that of a learning curve
+   */
+  LearningCurveCsv(Path file, LineReader lines) throws IOException {
     this.file = file;
-    this.taskColumns = taskColumns;
-    this.validation = validation;
+    this.lines = lines;
+    lines.seek(0);
+    String stored = Objects.requireNonNullElse(lines.next(), HEADER).stripTrailing();
+    upgrade = EarlierLearningCurves.lines(Directories.of(file), file, stored);
+    String header = upgrade.apply(stored);
+    taskColumns = header.split(TASK_COLUMN, -1).length - 1;
+    validation = ValidationColumns.of(header);
+    if (!header.equals(header(taskColumns, validation))) {
+      throw damaged("must be " + HEADER, null);
+    }
   }
 
-  /** The whole table. {@code tasks}: number of tasks. */
-  static String format(List<LoopSummary> loops, int tasks, ValidationColumns validation) {
-    StringBuilder text = new StringBuilder(header(tasks > 1 ? tasks : 0, validation)).append(LINE_END);
-    loops.forEach(summary -> text.append(line(summary, tasks, validation)));
-    return text.toString();
+  /** The first line of a table for this number of tasks. */
+  static String headerLine(int tasks, ValidationColumns validation) {
+    return header(tasks > 1 ? tasks : 0, validation) + LINE_END;
   }
 
   private static String header(int taskColumns, ValidationColumns validation) {
@@ -74,7 +94,7 @@ final class LearningCurveCsv {
   }
 
   /** The results of the validation of a loop, in the order of the columns; NaN if it was not validated. */
-  static double[] numbers(@Nullable Validation validation) {
+  private static double[] numbers(@Nullable Validation validation) {
     if (validation == null) {
       return DoubleStream.generate(() -> Double.NaN).limit(VALIDATION_COLUMNS.size()).toArray();
     }
@@ -83,8 +103,10 @@ final class LearningCurveCsv {
         .toArray();
   }
 
-  /** {@code numbers}: the columns for the validation. */
-  private static @Nullable Validation validation(double[] numbers) {
+  /** {@code first}: the first column of the validation. */
+  private static @Nullable Validation validation(String[] fields, int first) {
+    double[] numbers = new double[VALIDATION_COLUMNS.size()];
+    Arrays.setAll(numbers, i -> number(fields[first + i]));
     if (Arrays.stream(numbers).allMatch(Double::isNaN)) {
       return null;
     }
@@ -111,42 +133,33 @@ final class LearningCurveCsv {
   }
 
   /**
-   * Reads a table. An incomplete last line, as a crash may leave it, is ignored.
+   * Reads the next loop; null at the end. An incomplete last line, as a crash may leave it, is ignored.
    *
-   * @throws DataFileException if it is not a learning curve; the message names the line
+   * @throws DataFileException if the line is not one of a learning curve; the message names it
    */
-  static List<LoopSummary> parse(Path file, String text) {
-    List<String> lines = AtomicFile.completeLines(text);
-    if (lines.isEmpty()) {
-      return List.of();
+  @Nullable
+  LoopSummary next() throws IOException {
+    String line = lines.next();
+    if (line == null) {
+      return null;
     }
-    String header = lines.getFirst();
-    LearningCurveCsv table = new LearningCurveCsv(file, header.split(TASK_COLUMN, -1).length - 1, ValidationColumns.of(header));
-    if (!header.equals(header(table.taskColumns, table.validation))) {
-      throw table.damaged(1, "must be " + HEADER, null);
-    }
-    for (int i = 1; i < lines.size(); i++) {
-      table.add(i + 1, lines.get(i));
-    }
-    return table.loops;
-  }
-
-  private void add(int number, String line) {
-    String[] fields = line.split(",", -1);
+    lineNumber++;
+    String[] fields = upgrade.apply(line.stripTrailing()).split(",", -1);
     int columns = COLUMNS + taskColumns + validation.names.size();
     if (fields.length != columns) {
-      throw damaged(number, "must have " + columns + " fields", null);
+      throw damaged("must have " + columns + " fields", null);
     }
     LoopSummary summary;
     try {
       summary = summary(fields);
     } catch (IllegalArgumentException e) {
-      throw damaged(number, "must hold numbers (" + e.getMessage() + ")", e);
+      throw damaged("must hold numbers (" + e.getMessage() + ")", e);
     }
-    if (!loops.isEmpty() && summary.loop() <= loops.getLast().loop()) {
-      throw damaged(number, "must have a higher loop number than the line before", null);
+    if (previous != null && summary.loop() <= previous.loop()) {
+      throw damaged("must have a higher loop number than the line before", null);
     }
-    loops.add(summary);
+    previous = summary;
+    return summary;
   }
 
   private LoopSummary summary(String[] fields) {
@@ -164,23 +177,23 @@ final class LearningCurveCsv {
         measured ? before.with(task, Double.parseDouble(fields[4])) : before,
         measured ? Integer.parseInt(fields[5]) : LoopSummary.NOT_MEASURED,
         HexFormat.fromHexDigitsToLong(fields[6]),
-        validation(Arrays.stream(fields).skip((long) COLUMNS + taskColumns).mapToDouble(LearningCurveCsv::number).toArray()));
+        validation == ValidationColumns.NONE ? null : validation(fields, COLUMNS + taskColumns));
   }
 
-  private static double number(String field) {
+  static double number(String field) {
     return field.isEmpty() ? Double.NaN : Double.parseDouble(field);
   }
 
   /** The correlations after the last line, for all tasks up to {@code task}. For tables without the columns of the tasks. */
   private TaskCorrelations before(int task) {
-    List<Double> last = new ArrayList<>(loops.isEmpty() ? List.of() : loops.getLast().correlations().last());
+    List<Double> last = new ArrayList<>(previous == null ? List.of() : previous.correlations().last());
     while (last.size() <= task) {
       last.add(Double.NaN);
     }
     return new TaskCorrelations(last);
   }
 
-  private DataFileException damaged(int line, String rule, @Nullable Throwable cause) {
-    return new DataFileException(file, "line " + line, rule + "; move the file away to start a new learning curve", cause);
+  private DataFileException damaged(String rule, @Nullable Throwable cause) {
+    return new DataFileException(file, "line " + lineNumber, rule + "; move the file away to start a new learning curve", cause);
   }
 }

@@ -1,20 +1,22 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.DerivedFiles;
 import io.entrain.files.Directories;
 import io.entrain.files.FileInUseException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.LineReader;
 import io.entrain.files.RetryingFiles;
-import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.training.LearningCurveCsv.ValidationColumns;
 import io.entrain.upgrade.EarlierLearningCurves;
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,13 +25,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * The learning curve of a data directory, one row per loop. Each loop is appended to {@code learning-curve.csv} immediately; {@link #save}
  * writes all loops to {@code learning-curve.h5}. Loops of an earlier run, and an incomplete last line, are removed only when the first new
- * loop is appended. One process may write while others read.
+ * loop is appended. No loop is kept in memory. One process may write while others read.
  */
 public final class LearningCurveFile implements AutoCloseable {
   /** Name of the table in a data directory. */
@@ -41,20 +45,26 @@ public final class LearningCurveFile implements AutoCloseable {
   /** Takes the place of the table while another program has that open, as a spreadsheet does on Windows. */
   static final String PENDING_CSV = "learning-curve-pending.csv";
 
+  /** A longer curve is written to the HDF5 file only when it has grown by a tenth, so that the time for each loop stays the same. */
+  static final int MAX_ROWS_SAVED_ALWAYS = 10_000;
+
   private final Path directory;
   private final String parametersDigest;
-  private final List<LoopSummary> loops;
   private final DerivedFiles derived;
 
   /** Null until a loop is appended. */
   private @Nullable FileChannel csv;
   private boolean pending;
   private ValidationColumns validation = ValidationColumns.NONE;
+  /** The last loop of the curve; 0: none. Until a loop is appended, the table may have later ones. */
+  private int lastLoop;
+  private int tasks;
+  private int rows;
+  private int rowsInHdf5;
 
-  private LearningCurveFile(Path directory, String parametersDigest, List<LoopSummary> loops, DerivedFiles derived) {
+  private LearningCurveFile(Path directory, String parametersDigest, DerivedFiles derived) {
     this.directory = directory;
     this.parametersDigest = parametersDigest;
-    this.loops = loops;
     this.derived = derived;
   }
 
@@ -70,14 +80,19 @@ public final class LearningCurveFile implements AutoCloseable {
   }
 
   static LearningCurveFile open(Path directory, int loop, String parametersDigest, DerivedFiles derived) {
-    List<LoopSummary> kept = new ArrayList<>(read(directory));
-    kept.removeIf(summary -> summary.loop() > loop);
+    LearningCurveFile curve = new LearningCurveFile(directory, parametersDigest, derived);
+    forEach(directory, summary -> {
+      if (summary.loop() <= loop) {
+        curve.lastLoop = summary.loop();
+        curve.validation = summary.validation() == null ? curve.validation : ValidationColumns.RESULTS;
+      }
+    });
     requireKnownFormat(directory.resolve(HDF5));
     Path file = directory.resolve(CSV);
     if (!Files.exists(file)) {
-      AtomicFile.writeText(file, LearningCurveCsv.format(List.of(), 1, ValidationColumns.NONE));
+      AtomicFile.writeText(file, LearningCurveCsv.headerLine(1, ValidationColumns.NONE));
     }
-    return new LearningCurveFile(directory, parametersDigest, kept, derived);
+    return curve;
   }
 
   /** Copies the curve of a directory to another one, if there is a curve. */
@@ -109,18 +124,16 @@ public final class LearningCurveFile implements AutoCloseable {
     }
   }
 
-  /** Writes the table anew, with the loops that are kept, and with columns for the validation if they are needed. */
-  private void rewrite(int tasks, boolean validated) throws IOException {
-    if (validated) {
-      validation = ValidationColumns.RESULTS;
-    }
-    EarlierLearningCurves.keep(directory, table(directory));
+  /** Writes the table anew, with the loops that are kept, and with the columns that are needed now. */
+  private void rewrite() throws IOException {
+    Path source = csv == null ? table(directory) : appendedTable();
+    EarlierLearningCurves.keep(directory, source);
     if (csv != null) {
       csv.close();
     }
-    String text = LearningCurveCsv.format(loops, tasks, validation);
+    AtomicFile.Content kept = channel -> copyKeptLoops(source, channel);
     try {
-      AtomicFile.writeText(directory.resolve(CSV), text);
+      AtomicFile.write(directory.resolve(CSV), kept);
       csv = appending(directory.resolve(CSV));
       pending = false;
       derived.write(() -> Directories.remove(directory.resolve(PENDING_CSV)));
@@ -129,10 +142,30 @@ public final class LearningCurveFile implements AutoCloseable {
         throw e;
       }
       derived.warn(e, "Meanwhile, the loops are written to " + PENDING_CSV + ".");
-      AtomicFile.writeText(directory.resolve(PENDING_CSV), text);
+      AtomicFile.write(directory.resolve(PENDING_CSV), kept);
       csv = appending(directory.resolve(PENDING_CSV));
       pending = true;
     }
+  }
+
+  private void copyKeptLoops(Path source, FileChannel target) throws IOException {
+    Writer text = new BufferedWriter(new OutputStreamWriter(Channels.newOutputStream(target), StandardCharsets.US_ASCII));
+    text.write(LearningCurveCsv.headerLine(tasks, validation));
+    rows = 0;
+    if (Files.exists(source)) {
+      try (LineReader lines = new LineReader(source)) {
+        LearningCurveCsv table = new LearningCurveCsv(source, lines);
+        for (LoopSummary summary = table.next(); summary != null && summary.loop() <= lastLoop; summary = table.next()) {
+          text.write(LearningCurveCsv.line(summary, tasks, validation));
+          rows++;
+        }
+      }
+    }
+    text.flush();
+  }
+
+  private Path appendedTable() {
+    return directory.resolve(pending ? PENDING_CSV : CSV);
   }
 
   /** The table with the newest loops. A pending one no longer counts once the other was replaced or deleted. */
@@ -146,17 +179,39 @@ public final class LearningCurveFile implements AutoCloseable {
     }
   }
 
+  /** Returns all loops of {@link #forEach} at once. Nodes must not call this, because a curve can be larger than their heap. */
+  public static List<LoopSummary> read(Path directory) {
+    List<LoopSummary> loops = new ArrayList<>();
+    forEach(directory, loops::add);
+    return loops;
+  }
+
+  /** Returns one loop of {@link #forEach}; empty if the curve does not have it. */
+  public static Optional<LoopSummary> find(Path directory, int loop) {
+    List<LoopSummary> found = new ArrayList<>();
+    forEach(directory, summary -> {
+      if (summary.loop() == loop) {
+        found.add(summary);
+      }
+    });
+    return found.stream().findFirst();
+  }
+
   /**
-   * Returns the loops of a directory's learning curve, ascending; an empty list if there is no curve.
+   * Passes on the loops of a directory's learning curve, ascending; none if there is no curve.
    *
    * @throws DataFileException if the table cannot be read or is not a learning curve
    */
-  public static List<LoopSummary> read(Path directory) {
+  public static void forEach(Path directory, Consumer<LoopSummary> action) {
     Path file = table(directory);
-    try {
-      return Files.exists(file)
-          ? LearningCurveCsv.parse(file, EarlierLearningCurves.table(directory, Files.readString(file, StandardCharsets.ISO_8859_1)))
-          : List.of();
+    if (!Files.exists(file)) {
+      return;
+    }
+    try (LineReader lines = new LineReader(file)) {
+      LearningCurveCsv table = new LearningCurveCsv(file, lines);
+      for (LoopSummary summary = table.next(); summary != null; summary = table.next()) {
+        action.accept(summary);
+      }
     } catch (IOException e) {
       throw new DataFileException(file, "learning curve", "cannot be read: " + e.getMessage(), e);
     }
@@ -169,33 +224,37 @@ public final class LearningCurveFile implements AutoCloseable {
    * @throws DataFileException if it cannot be written
    */
   public void append(LoopSummary summary) {
-    if (!loops.isEmpty() && summary.loop() <= loops.getLast().loop()) {
-      throw new IllegalArgumentException("loop " + summary.loop() + " appended after loop " + loops.getLast().loop());
+    if (summary.loop() <= lastLoop) {
+      throw new IllegalArgumentException("loop " + summary.loop() + " appended after loop " + lastLoop);
     }
-    int tasks = summary.correlations().tasks();
-    boolean wasValidated = validation != ValidationColumns.NONE;
-    boolean validated = wasValidated || summary.validation() != null || hasValidation();
+    tasks = summary.correlations().tasks();
+    boolean firstValidation = validation == ValidationColumns.NONE && summary.validation() != null;
+    if (firstValidation) {
+      validation = ValidationColumns.RESULTS;
+    }
     try {
-      if (csv == null || validated != wasValidated) {
-        rewrite(tasks, validated);
+      if (csv == null || firstValidation) {
+        rewrite();
       }
       String line = LearningCurveCsv.line(summary, tasks, validation);
       AtomicFile.writeFully(Objects.requireNonNull(csv), ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII)));
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);
     }
-    loops.add(summary);
+    lastLoop = summary.loop();
+    rows++;
   }
 
   /**
-   * Forces the table to disk and writes the HDF5 file, if any loop was appended: datasets {@code loop} (from 1), {@code task} (from 0),
-   * {@code elapsed_s}, {@code rate_hz}, {@code correlation}, {@code nan_neurons} (-1: not measured) and {@code digest}, one number per
-   * loop; {@code task_correlation}, the last correlation of each task after each loop; and, if any loop was validated, the columns of the
-   * table with the results, NaN for other loops.
+   * Forces the table to disk, if any loop was appended, and writes the HDF5 file unless the curve is long and has hardly grown.
    *
    * @throws DataFileException if the table cannot be written
    */
   public void save() {
+    save(rows <= MAX_ROWS_SAVED_ALWAYS || rows - rowsInHdf5 >= rowsInHdf5 / 10);
+  }
+
+  private void save(boolean withHdf5) {
     if (csv == null) {
       return;
     }
@@ -204,48 +263,20 @@ public final class LearningCurveFile implements AutoCloseable {
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);
     }
-    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(parametersDigest))
-        .ints("loop", loops.stream().mapToInt(LoopSummary::loop).toArray())
-        .ints("task", loops.stream().mapToInt(LoopSummary::task).toArray())
-        .doubles("elapsed_s", loops.stream().mapToDouble(LoopSummary::elapsedSeconds).toArray())
-        .unit("elapsed_s", "s")
-        .doubles("rate_hz", loops.stream().mapToDouble(LoopSummary::rateHz).toArray())
-        .unit("rate_hz", "Hz")
-        .doubles("correlation", loops.stream().mapToDouble(LoopSummary::correlation).toArray())
-        .ints("nan_neurons", loops.stream().mapToInt(LoopSummary::nanNeurons).toArray())
-        .longs("digest", loops.stream().mapToLong(LoopSummary::digest).toArray())
-        .array("task_correlation", taskCorrelations());
-    for (int column = 0; validation != ValidationColumns.NONE && column < LearningCurveCsv.VALIDATION_COLUMNS.size(); column++) {
-      int of = column;
-      writer.doubles(
-          LearningCurveCsv.VALIDATION_COLUMNS.get(column),
-          loops.stream().mapToDouble(loop -> LearningCurveCsv.numbers(loop.validation())[of]).toArray());
+    if (withHdf5 && rows > rowsInHdf5) {
+      derived.write(() -> {
+        LearningCurveHdf5.write(appendedTable(), rows, tasks, directory.resolve(HDF5), parametersDigest);
+        rowsInHdf5 = rows;
+      });
     }
-    derived.write(() -> writer.write(directory.resolve(HDF5)));
-  }
-
-  private boolean hasValidation() {
-    return csv == null && loops.stream().anyMatch(loop -> loop.validation() != null);
-  }
-
-  /** The last correlation of each task after each loop. NaN for a task that a loop lacks. */
-  private double[][] taskCorrelations() {
-    double[][] table = new double[loops.size()][loops.getLast().correlations().tasks()];
-    for (int row = 0; row < table.length; row++) {
-      TaskCorrelations correlations = loops.get(row).correlations();
-      for (int task = 0; task < table[row].length; task++) {
-        table[row][task] = task < correlations.tasks() ? correlations.of(task) : Double.NaN;
-      }
-    }
-    return table;
   }
 
   @Override
   public void close() {
     try {
-      save();
-      if (pending && !loops.isEmpty()) {
-        rewrite(loops.getLast().correlations().tasks(), false);
+      save(true);
+      if (pending) {
+        rewrite();
       }
     } catch (IOException e) {
       throw cannotWrite(directory.resolve(CSV), e);

@@ -4,7 +4,7 @@ import io.entrain.checkpoint.Checkpoint;
 import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.training.TrainOptions.ValidationInterval;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
@@ -13,28 +13,24 @@ import java.util.function.Consumer;
  * @param loop loop of the restored checkpoint; 0: training starts from the beginning
  * @param correlations correlations of the tasks after this loop
  * @param best score of the best checkpoint so far ({@link TrainingPlan#score}); NaN if there is none
- * @param curve results of the loops up to this one
+ * @param curve passes the results of the loops up to this one to its argument
  */
-public record StartingPoint(int loop, TaskCorrelations correlations, double best, List<LoopSummary> curve) {
-  public StartingPoint {
-    curve = List.copyOf(curve);
-  }
-
+public record StartingPoint(int loop, TaskCorrelations correlations, double best, Consumer<Consumer<LoopSummary>> curve) {
   public static StartingPoint beginning(int tasks) {
-    return new StartingPoint(0, TaskCorrelations.none(tasks), Double.NaN, List.of());
+    return new StartingPoint(0, TaskCorrelations.none(tasks), Double.NaN, _ -> {});
   }
 
   /**
    * The state after a loop, as the checkpoints record it.
    *
    * @param loop loop of the restored checkpoint; 0: none
-   * @param curve learning curve of the directory
+   * @param directory the data directory, with its learning curve
    * @param options options of the run; they choose the measure of the best checkpoint
    * @param tasks number of tasks. A checkpoint with another number of correlations cannot be compared
    * @param warnings receives one line for each damaged mark of the best checkpoint
    */
   public static StartingPoint after(
-      int loop, CheckpointStore store, List<LoopSummary> curve, TrainOptions options, int tasks, Consumer<String> warnings) {
+      int loop, CheckpointStore store, Path directory, TrainOptions options, int tasks, Consumer<String> warnings) {
     if (loop == 0) {
       return beginning(tasks);
     }
@@ -45,20 +41,20 @@ public record StartingPoint(int loop, TaskCorrelations correlations, double best
             .filter(saved -> saved.tasks() == tasks)
             .findFirst()
             .orElseGet(() -> TaskCorrelations.none(tasks));
-    List<LoopSummary> before = curve.stream().filter(summary -> summary.loop() <= loop).toList();
-    double best = store.best(warnings).map(checkpoint -> score(checkpoint, before, options, tasks)).orElse(Double.NaN);
-    return new StartingPoint(loop, correlations, best, before);
+    double best = store.best(warnings).map(checkpoint -> score(checkpoint, loop, directory, options, tasks)).orElse(Double.NaN);
+    return new StartingPoint(loop, correlations, best, action -> LearningCurveFile.forEach(directory, summary -> {
+      if (summary.loop() <= loop) {
+        action.accept(summary);
+      }
+    }));
   }
 
   /** Checkpoints record only what was measured in training. The learning curve also has the validation. */
-  private static double score(Checkpoint checkpoint, List<LoopSummary> curve, TrainOptions options, int tasks) {
+  private static double score(Checkpoint checkpoint, int lastLoop, Path directory, TrainOptions options, int tasks) {
     ValidationInterval validation = options.validation();
     if (validation != null) {
-      return curve.stream()
-          .filter(summary -> summary.loop() == checkpoint.loop())
-          .mapToDouble(summary -> summary.validatedScore(validation.trials()))
-          .findFirst()
-          .orElse(Double.NaN);
+      return LearningCurveFile.find(directory, checkpoint.loop()).filter(summary -> summary.loop() <= lastLoop)
+          .map(summary -> summary.validatedScore(validation.trials())).orElse(Double.NaN);
     }
     return checkpoint.correlations().tasks() == tasks ? checkpoint.correlations().mean() : Double.NaN;
   }

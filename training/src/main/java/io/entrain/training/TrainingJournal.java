@@ -78,7 +78,7 @@ public final class TrainingJournal implements AutoCloseable {
     store.setExperiment(experiment);
     RestorePoint newest = until && store.highestLoop().isPresent() ? new RestorePoint.Latest() : null;
     int restored = restore(until ? options.from(newest) : options, directory, store, state, listener);
-    StartingPoint start = StartingPoint.after(restored, store, LearningCurveFile.read(directory), options, tasks.tasks(), listener::warn);
+    StartingPoint start = StartingPoint.after(restored, store, directory, options, tasks.tasks(), listener::warn);
     TrainingPlan plan = new TrainingPlan(options, tasks, start, until ? options.loops() : Math.addExact(restored, options.loops()));
     return continueAfter(restored, directory, config, store, plan, listener);
   }

@@ -51,7 +51,9 @@ public final class TrainingPlan {
     this.lastLoop = lastLoop;
     validation = options.validation();
     patience = options.patience();
-    start.curve().forEach(this::recordScore);
+    if (patience != null) {
+      start.curve().accept(this::recordScore);
+    }
     boolean recovering = loop > lastLoop - options.loops();
     exhausted = recovering && withoutGain(); // a run that a user continues may try again
     warning = recovering ? Optional.empty() : tasks.guidanceWarning(lastLoop);

@@ -9,6 +9,7 @@ import io.entrain.files.DerivedFiles;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.metrics.Validation;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -24,6 +25,44 @@ final class LearningCurveFileTest {
 
   @TempDir
   Path directory;
+
+  @Test
+  void shouldWriteALongCurveToHdf5OnlyWhenItHasGrownByATenthAndAtTheEnd() {
+    int length = LearningCurveFile.MAX_ROWS_SAVED_ALWAYS;
+    try (LearningCurveFile curve = LearningCurveFile.open(directory, 0, "d1")) {
+      for (int loop = 1; loop <= length + length / 10 + 1; loop++) {
+        curve.append(ofTwoTasks(loop, 0, TaskCorrelations.none(2), 0));
+        if (loop == length || loop == length + 1 || loop >= length + length / 10) {
+          curve.save();
+          assertThat(loopsInHdf5()).hasSize(loop <= length + 1 ? length : length + length / 10);
+        }
+      }
+    }
+    assertThat(loopsInHdf5()).hasSize(length + length / 10 + 1);
+  }
+
+  @Test
+  void shouldKeepNoLoopInMemory() {
+    try (LearningCurveFile curve = LearningCurveFile.open(directory, 0, "d1")) {
+      LoopSummary loop = ofTwoTasks(1, 0, TaskCorrelations.none(2), 0);
+      WeakReference<LoopSummary> appended = new WeakReference<>(loop);
+      curve.append(loop);
+      loop = ofTwoTasks(2, 0, TaskCorrelations.none(2), 0);
+      curve.append(loop);
+      System.gc();
+      assertThat(appended.get()).isNull();
+    }
+  }
+
+  @Test
+  void shouldOnlyWarnIfTheTableWasShortenedDuringTheTraining() throws IOException {
+    List<String> warnings = new ArrayList<>();
+    try (LearningCurveFile curve = LearningCurveFile.open(directory, 0, "d1", new DerivedFiles(warnings::add))) {
+      curve.append(MEASURED);
+      Files.writeString(directory.resolve(LearningCurveFile.CSV), LearningCurveCsv.headerLine(1, LearningCurveCsv.ValidationColumns.NONE));
+    }
+    assertThat(warnings).singleElement().asString().contains("was changed by another program");
+  }
 
   @Test
   void shouldReadBackAllLoops() {

@@ -30,7 +30,7 @@ class TrainingPlanTest {
 
   @Test
   void shouldContinueFromTheRestoredLoopAndAlternateBetweenTasks() {
-    StartingPoint start = new StartingPoint(7, TaskCorrelations.none(2), Double.NaN, List.of());
+    StartingPoint start = new StartingPoint(7, TaskCorrelations.none(2), Double.NaN, _ -> {});
     TrainingPlan plan = new TrainingPlan(options(3, 1, false, 0), TaskChoice.inTurn(2), start, 10);
     assertThat(plan.next()).isEqualTo(8);
     assertThat(plan.task()).isZero();
@@ -235,7 +235,7 @@ class TrainingPlanTest {
       curve.add(loop(curve.size() + 1, 0, TaskCorrelations.none(1), correlation));
     }
     TrainOptions options = new TrainOptions(9, 1, false, null, EARLY, 0, null, new TrainOptions.Patience(2, 0));
-    StartingPoint third = new StartingPoint(3, TaskCorrelations.single(0.3), Double.NaN, curve);
+    StartingPoint third = new StartingPoint(3, TaskCorrelations.single(0.3), Double.NaN, curve::forEach);
     assertThat(new TrainingPlan(options, TaskChoice.inTurn(1), third, 9).hasNext(false)).isFalse();
     assertThat(new TrainingPlan(options, TaskChoice.inTurn(1), third, 12).hasNext(false)).as("a user continues").isTrue();
   }
@@ -262,7 +262,7 @@ class TrainingPlanTest {
       best.append(plan.isBest(plan.score(curve.getLast())) ? 'x' : '.');
     }
     assertThat(best).hasToString(".....xx");
-    StartingPoint fourth = new StartingPoint(4, curve.get(3).correlations(), Double.NaN, curve.subList(0, 4));
+    StartingPoint fourth = new StartingPoint(4, curve.get(3).correlations(), Double.NaN, curve.subList(0, 4)::forEach);
     assertThat(new TrainingPlan(options(5, 1, true, 0), GUIDED, fourth, 9).correlations().last()).containsOnly(Double.NaN);
   }
 

@@ -25,9 +25,11 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -43,7 +45,12 @@ final class EventLog {
   static final String FILE = "events.jsonl";
 
   private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
+  /** An event of a loop has a correlation for each task, and counts once more for every {@link #TASKS_PER_EVENT} of them. */
   private static final int MAX_RECENT = 10_000;
+  private static final int TASKS_PER_EVENT = 10;
+  private static final int MAX_KNOWN_RUNS = 1000;
+  /** Repeated loops are compared with those in so much of the end of a file, which are more than 10 000 for a few tasks. */
+  private static final int MAX_COMPARED_BYTES = 8 << 20;
   /** Leaves room for 1024 events in a millisecond. */
   private static final int CLOCK_SHIFT = 10;
   /** The last event is in the last part of a file. */
@@ -58,6 +65,9 @@ final class EventLog {
           .build();
 
   private final Deque<RunEvent> recent = new ArrayDeque<>();
+  private int recentSize;
+  /** For some runs, a number above which they have no events. Without it, each poll of an ended run would read all later runs' events. */
+  private final SequencedMap<String, Long> lastOfRun = new LinkedHashMap<>();
   private long last;
 
   /**
@@ -111,13 +121,26 @@ final class EventLog {
   RunEvent add(@Nullable Path directory, LongFunction<RunEvent> numbered) {
     RunEvent event = numbered.apply(++last);
     recent.addLast(event);
-    if (recent.size() > MAX_RECENT) {
-      recent.removeFirst();
+    recentSize += size(event);
+    while (recentSize > MAX_RECENT && recent.size() > 1) {
+      recentSize -= size(recent.removeFirst());
     }
+    rememberLast(event.run(), event.number());
     if (directory != null) {
       append(directory.resolve(FILE), event);
     }
     return event;
+  }
+
+  private static int size(RunEvent event) {
+    return 1 + (event.loop() == null ? 0 : event.loop().taskCorrelations().size() / TASKS_PER_EVENT);
+  }
+
+  private void rememberLast(String run, long number) {
+    lastOfRun.putLast(run, number);
+    if (lastOfRun.size() > MAX_KNOWN_RUNS) {
+      lastOfRun.pollFirstEntry();
+    }
   }
 
   /** Number of the last event, or that before the first one. */
@@ -136,11 +159,17 @@ final class EventLog {
     if (run == null || directory == null || (!recent.isEmpty() && recent.getFirst().number() <= known + 1)) {
       return recent.stream().filter(filter).limit(limit).toList();
     }
+    if (known >= lastOfRun.getOrDefault(run, Long.MAX_VALUE)) {
+      return List.of();
+    }
     try (LineReader lines = new LineReader(directory.resolve(FILE))) {
       skipKnown(lines, run, known);
       List<RunEvent> events = new ArrayList<>();
       for (String line = lines.next(); line != null && events.size() < limit; line = lines.next()) {
         parse(line, run).filter(filter).ifPresent(events::add);
+      }
+      if (events.isEmpty() && !lastOfRun.containsKey(run)) {
+        rememberLast(run, known);
       }
       return events;
     } catch (IOException | RuntimeException e) {
@@ -172,19 +201,22 @@ final class EventLog {
   }
 
   /**
-   * Reads the digests of the weights after each loop of a run from the file in its data directory. Loops before the last defect are left
-   * out, because their digests may be wrong. If the file cannot be read, the result is incomplete.
+   * Reads the digests of the weights after the last loops of a run from the file in its data directory. Loops before the last defect are
+   * left out, because their digests may be wrong. If the file cannot be read, the result is incomplete.
    */
   static Map<Integer, Long> digests(Path directory, String run) {
     Map<Integer, Long> digests = new HashMap<>();
-    try (Stream<String> lines = Files.lines(directory.resolve(FILE))) {
-      lines.flatMap(EventLog::parse).filter(event -> run.equals(event.run())).forEach(event -> {
-        if (event.loop() != null) {
-          digests.putIfAbsent(event.loop().loop(), HexFormat.fromHexDigitsToLong(event.loop().digest()));
-        } else if (event.kind() == RunEvent.Kind.ENDED && event.cause() == Cause.DEFECT) {
-          digests.clear();
-        }
-      });
+    try (LineReader lines = new LineReader(directory.resolve(FILE))) {
+      lines.seek(Math.max(0, lines.size() - MAX_COMPARED_BYTES));
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        parse(line, run).ifPresent(event -> {
+          if (event.loop() != null) {
+            digests.putIfAbsent(event.loop().loop(), HexFormat.fromHexDigitsToLong(event.loop().digest()));
+          } else if (event.kind() == RunEvent.Kind.ENDED && event.cause() == Cause.DEFECT) {
+            digests.clear();
+          }
+        });
+      }
     } catch (IOException | RuntimeException e) {
       LOG.warn("run {}: not all repeated loops can be compared, because {} cannot be read: {}", run, directory.resolve(FILE), e.toString());
     }

@@ -19,7 +19,6 @@ import io.entrain.initialisation.SharedInitialisation;
 import io.entrain.provenance.Provenance;
 import io.entrain.provenance.ProvenanceFile;
 import io.entrain.request.InitSources;
-import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.StartingPoint;
@@ -27,9 +26,9 @@ import io.entrain.training.TaskChoice;
 import io.entrain.training.TrainingJournal;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.TrainingPlan;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +40,8 @@ import org.slf4j.LoggerFactory;
  */
 final class RunJournal implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RunJournal.class);
+  /** The weights carry a difference on, so that it is also found if it begins before these loops. */
+  private static final int MAX_COMPARED_LOOPS = 10_000;
 
   private final RunSetup setup;
   private final ExperimentConfig config;
@@ -62,8 +63,8 @@ final class RunJournal implements AutoCloseable {
   /** The last loop, if it is not saved and the shards still have its state. */
   private @Nullable LoopSummary unsavedLoop;
   private @Nullable Saving saving;
-  /** Digest of the weights after each loop that the run has completed, also under earlier supervisors. */
-  private final Map<Integer, Long> digests = new HashMap<>();
+  /** Digest of the weights after the highest loops that the run has completed, also under earlier supervisors. */
+  private final NavigableMap<Integer, Long> digests = new TreeMap<>();
   private boolean earlierDigestsRead;
 
   RunJournal(RunSetup setup, Consumer<JournalActor.Event> events) {
@@ -199,9 +200,8 @@ final class RunJournal implements AutoCloseable {
     }
     int loop = candidates.first().map(CheckpointId::loop).orElse(0);
     TaskChoice tasks = TaskChoice.of(config, ready.tasks(), setup.plugins());
-    List<LoopSummary> curve = LearningCurveFile.read(setup.directory());
     TrainingJournal.setLaterCheckpointsAside(run.restorePoint().orElse(null), loop, setup.directory(), store, listener);
-    TrainingPlan plan = run.begin(StartingPoint.after(loop, store, curve, run.options(), ready.tasks(), listener::warn), tasks);
+    TrainingPlan plan = run.begin(StartingPoint.after(loop, store, setup.directory(), run.options(), ready.tasks(), listener::warn), tasks);
     training = TrainingJournal.continueAfter(loop, setup.directory(), config, store, plan, listener);
   }
 
@@ -210,6 +210,9 @@ final class RunJournal implements AutoCloseable {
     loopRunning = false;
     if (training != null) {
       Long before = digests.putIfAbsent(summary.loop(), summary.digest());
+      while (digests.size() > MAX_COMPARED_LOOPS) {
+        digests.pollFirstEntry();
+      }
       if (before != null && before != summary.digest()) {
         epoch = 0;
         events.accept(new JournalActor.Failed(difference(summary, before), command));

@@ -37,8 +37,7 @@ public final class CheckpointHistory {
     if (newest.isEmpty() || newest.get().loop == loop) {
       return newest.map(Weights::digest).orElse("");
     }
-    return LearningCurveFile.read(directory).stream().filter(summary -> summary.loop() == loop).findFirst()
-        .map(summary -> HexFormat.of().toHexDigits(summary.digest())).orElse("");
+    return LearningCurveFile.find(directory, loop).map(summary -> HexFormat.of().toHexDigits(summary.digest())).orElse("");
   }
 
   /** Whether the training in a directory has passed through these weights, or has ended with them. */

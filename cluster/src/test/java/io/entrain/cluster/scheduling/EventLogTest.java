@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -34,6 +35,37 @@ class EventLogTest {
 
   private static RunEvent add(EventLog log, String run, Path directory, Kind kind, String text, LoopView loop) {
     return log.add(directory, number -> new RunEvent(number, NOON, run, kind, Cause.PROGRESS, RunState.RUNNING, text, loop));
+  }
+
+  @Test
+  void shouldKeepFewerEventsInMemoryIfTheyHaveManyTasks() {
+    EventLog log = new EventLog(0);
+    LoopView loop = new LoopView(1, 1, 0.5, 6, null, Collections.nCopies(5000, 0.5), "00ff", null);
+    for (int event = 0; event < 100; event++) {
+      add(log, "a", null, Kind.LOOP, "loop", loop);
+    }
+    assertThat(log.after(0, null, null, 1000)).hasSizeBetween(1, 20);
+  }
+
+  @Test
+  void shouldNotSearchTheFileAgainForAnEndedRun() {
+    RunEvent last = add(new EventLog(0), "a", directory, Kind.ENDED, "ended", null);
+    EventLog later = new EventLog(1000);
+    assertThat(later.after(last.number(), "a", directory, 10)).isEmpty();
+    add(new EventLog(500), "a", directory, Kind.ENDED, "only a search would find this", null);
+    assertThat(later.after(last.number(), "a", directory, 10)).isEmpty();
+    RunEvent resumed = add(later, "a", directory, Kind.STATE, "resumed", null);
+    assertThat(later.after(last.number(), "a", directory, 10)).endsWith(resumed);
+  }
+
+  @Test
+  void shouldReadOnlyTheDigestsOfTheLastLoops() {
+    EventLog log = new EventLog(0);
+    add(log, "a", directory, Kind.QUEUED, "submitted", null);
+    for (int loop = 1; loop <= 12; loop++) {
+      add(log, "a", directory, Kind.LOOP, "x".repeat(1 << 20), new LoopView(loop, 1, 0.5, 6, null, List.of(), "00ff", null));
+    }
+    assertThat(EventLog.digests(directory, "a")).containsOnlyKeys(6, 7, 8, 9, 10, 11, 12);
   }
 
   @Test
