@@ -63,14 +63,19 @@ public final class RunRecordStore {
    *        is not used in these cases, because loops could then be trained twice
    */
   public Optional<RunRecord> load(RunId run, Consumer<String> warnings) {
+    return load(run, epochs.list(), warnings);
+  }
+
+  /** As the other method, with a listing of the epochs that serves many runs. */
+  Optional<RunRecord> load(RunId run, EpochDirectory.Listing listing, Consumer<String> warnings) {
     Copies copies = new Copies(run);
-    List<Path> records = epochs.records(run);
+    List<Path> records = listing.epochsOf(run).stream().map(number -> epochs.recordFile(number, run)).toList();
     for (int i = 0; i < records.size() && copies.best == null; i++) {
       copies.consider(records.get(i));
     }
     copies.consider(directory.resolve(CURRENT));
     copies.consider(directory.resolve(PREVIOUS));
-    boolean neverWritten = records.isEmpty() && epochs.highest().isPresent();
+    boolean neverWritten = records.isEmpty() && listing.highest().isPresent();
     return copies.choose(neverWritten, warnings).map(StoredRecord::record);
   }
 

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * All runs under a root, with their current state. It combines the index with the run records in the data directories. A run in the index
@@ -35,9 +38,11 @@ import java.util.random.RandomGenerator;
  */
 public final class RunRegistry {
   private static final int STATES_PER_LIST = 500;
+  private static final Logger LOG = LoggerFactory.getLogger(RunRegistry.class);
 
   private final Path root;
   private final RunIndex index;
+  private final Function<Path, EpochDirectory.Listing> listEpochs;
   private final ReadStates states = new ReadStates(STATES_PER_LIST);
   /** Runs that have failed and could not be written. They are removed when the index has their state, or when they are resumed. */
   private final Map<RunId, RunRecord> unwrittenFailures = new HashMap<>();
@@ -52,7 +57,12 @@ public final class RunRegistry {
 
   /** {@code queue}: the directory that has the index, in place of the root. */
   public RunRegistry(Path root, Path queue, RandomGenerator random) {
+    this(root, queue, random, directory -> new EpochDirectory(directory).list());
+  }
+
+  RunRegistry(Path root, Path queue, RandomGenerator random, Function<Path, EpochDirectory.Listing> listEpochs) {
     this.root = root;
+    this.listEpochs = listEpochs;
     this.index = new RunIndex(queue, random);
   }
 
@@ -110,10 +120,11 @@ public final class RunRegistry {
     RunIndex.Listing listing = index.list();
     List<String> problems = new ArrayList<>(listing.problems());
     List<RunStatus> runs = new ArrayList<>();
+    Map<Path, EpochDirectory.Listing> epochs = new HashMap<>();
     states.beginList();
     for (RunEntry entry : listing.entries()) {
       try {
-        ReadStates.State state = states.of(entry, this::read);
+        ReadStates.State state = states.of(entry, _ -> read(entry, epochs));
         problems.addAll(state.problems());
         runs.add(new RunStatus(entry, unwrittenFailures.getOrDefault(entry.id(), state.record())));
       } catch (DataFileException e) {
@@ -123,9 +134,9 @@ public final class RunRegistry {
     return new Overview(List.copyOf(runs), List.copyOf(problems));
   }
 
-  private ReadStates.State read(RunEntry entry) {
+  private ReadStates.State read(RunEntry entry, Map<Path, EpochDirectory.Listing> epochs) {
     List<String> problems = new ArrayList<>();
-    RunRecord record = record(entry, problems::add);
+    RunRecord record = record(entry, epochs, problems::add);
     return new ReadStates.State(entry, record, List.copyOf(problems));
   }
 
@@ -136,6 +147,11 @@ public final class RunRegistry {
    * @throws DataFileException if the state cannot be read
    */
   public RunRecord record(RunEntry entry, Consumer<String> warnings) {
+    return record(entry, new HashMap<>(), warnings);
+  }
+
+  /** {@code epochs}: the folders of epochs that were listed so far, by their data directories. Each may serve thousands of runs. */
+  private RunRecord record(RunEntry entry, Map<Path, EpochDirectory.Listing> epochs, Consumer<String> warnings) {
     RunRecord failed = unwrittenFailures.get(entry.id());
     if (failed != null) {
       return failed;
@@ -144,16 +160,18 @@ public final class RunRegistry {
     if (lastKnown.state() == RunState.LOST) {
       return lastKnown;
     }
-    RunRecord found = found(entry, warnings);
+    RunRecord found = found(entry, epochs, warnings);
     return lastKnown.state().ended() && !found.state().ended() ? lastKnown : found;
   }
 
   /** The state according to the data directory alone, even if the run had ended or was lost before. */
-  private RunRecord found(RunEntry entry, Consumer<String> warnings) {
+  private RunRecord found(RunEntry entry, Map<Path, EpochDirectory.Listing> epochs, Consumer<String> warnings) {
     Path directory = directoryOf(entry.request());
     Optional<String> loss = entry.whyLost(directory);
     if (loss.isEmpty()) {
-      Optional<RunRecord> stored = new RunRecordStore(entry.request().recordDirectory(directory)).load(entry.id(), warnings);
+      Path records = entry.request().recordDirectory(directory);
+      EpochDirectory.Listing listing = epochs.computeIfAbsent(records, listEpochs);
+      Optional<RunRecord> stored = new RunRecordStore(records).load(entry.id(), listing, warnings);
       if (stored.isPresent()) {
         return stored.get();
       }
@@ -173,7 +191,7 @@ public final class RunRegistry {
    * @throws RunStateException if the run is lost, or if the command is not allowed in its state
    */
   public void requirePossible(RunEntry entry, RunCommand command) {
-    RunRecord run = command == RunCommand.RESUME ? found(entry, _ -> {}) : record(entry, _ -> {});
+    RunRecord run = command == RunCommand.RESUME ? found(entry, new HashMap<>(), _ -> {}) : record(entry, _ -> {});
     if (run.state() == RunState.LOST) {
       throw new RunStateException(command, run.reason());
     }
@@ -225,21 +243,29 @@ public final class RunRegistry {
   }
 
   /**
-   * Removes the runs that ended first from the index, until at most {@code kept} ended runs are left. Runs that have not ended or cannot be
-   * read are kept.
+   * Removes the runs that ended first from the index and from the epochs of their directories, until at most {@code kept} ended runs are
+   * left. Runs that have not ended or cannot be read are kept.
    *
    * @return the removed runs
    * @throws DataFileException if an entry cannot be deleted
    */
   public List<RunId> prune(int kept) {
-    List<RunId> old =
+    List<RunEntry> old =
         overview().runs().stream()
             .filter(run -> run.record().state().ended())
             .sorted(Comparator.comparing((RunStatus run) -> run.record().times().changed()).reversed())
             .skip(kept)
-            .map(run -> run.entry().id())
+            .map(RunStatus::entry)
             .toList();
-    index.remove(old);
-    return old;
+    List<RunId> ids = old.stream().map(RunEntry::id).toList();
+    index.remove(ids);
+    for (RunEntry run : old) {
+      try {
+        new EpochDirectory(run.request().recordDirectory(directoryOf(run.request()))).forget(run.id());
+      } catch (DataFileException e) {
+        LOG.warn("run {} has left the list of runs, but its epochs stay: {}", run.id(), e.getMessage());
+      }
+    }
+    return ids;
   }
 }

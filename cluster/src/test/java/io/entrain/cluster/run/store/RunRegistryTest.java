@@ -18,12 +18,15 @@ import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.config.ConfigException;
 import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.ChecksummedJson;
+import io.entrain.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -85,6 +88,33 @@ class RunRegistryTest {
     assertThat(registry.prune(1)).containsExactly(oldest.id());
     assertThat(registry.overview().runs()).extracting(RunStatus::entry).containsExactly(newest, running, queued);
     assertThat(root.resolve("data")).isDirectoryContaining("glob:**/run.json");
+  }
+
+  @Test
+  void shouldDeleteTheEpochsOfRemovedRunsButNeverUseTheirNumbersAgain() {
+    for (int number = 1; number <= 3; number++) {
+      save(registry.submit(request("key-" + number, 10), 0, NOON).entry(), RunCommand.CANCEL, NOON.plusSeconds(number));
+    }
+
+    registry.prune(0);
+
+    assertThat(Directories.names(root.resolve("data/epochs"))).hasSize(2).allMatch(name -> name.startsWith("epoch-000003"));
+    assertThat(EpochClaim.next(root.resolve("data"), Samples.OWNER).number()).isEqualTo(4);
+  }
+
+  @Test
+  void shouldListTheEpochsOfADirectoryOnceForAllItsRuns() {
+    for (int number = 1; number <= 5; number++) {
+      save(registry.submit(request("key-" + number, 10), 0, NOON).entry(), RunCommand.CANCEL, NOON);
+    }
+    List<Path> listed = new ArrayList<>();
+    RunRegistry counting = new RunRegistry(root, root, new SplittableRandom(2), directory -> {
+      listed.add(directory);
+      return new EpochDirectory(directory).list();
+    });
+
+    assertThat(counting.overview().runs()).hasSize(5).allMatch(run -> run.record().state() == RunState.CANCELLED);
+    assertThat(listed).containsExactly(root.resolve("data"));
   }
 
   @Test
