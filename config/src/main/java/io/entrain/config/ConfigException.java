@@ -21,6 +21,13 @@ public final class ConfigException extends RuntimeException {
     }
   }
 
+  /** Checks a number that the user gave. Throws an exception that names it if it is more than {@code maximum}. */
+  public static void requireAtMost(int maximum, String what, int value) {
+    if (value > maximum) {
+      throw new ConfigException(what + " = " + value + ": must be at most " + maximum);
+    }
+  }
+
   /** Never null. */
   @Override
   public String getMessage() {

@@ -11,6 +11,9 @@ import java.util.BitSet;
  * @param excitatoryNeurons the excitatory neurons; by default, these are the first ones
  */
 public record PopulationConfig(int neurons, int excitatory, int feedForward, BitSet excitatoryNeurons) {
+  /** The largest size of a population. Merely reading the parameters takes a few bits for each neuron, also on a node of a cluster. */
+  public static final int MAX_NEURONS = 50_000_000;
+
   public PopulationConfig {
     excitatoryNeurons = (BitSet) excitatoryNeurons.clone();
   }

@@ -76,6 +76,9 @@ class ConfigMessagesTest {
       delimiter = '|',
       value = {
         "Ncells = -4 | Ncells = -4: must be at least 1 (entrain.conf:1)",
+        "Ncells = 2000000000 | Ncells = 2000000000: must be at most 50000000 (entrain.conf:1)",
+        "Ne = 2000000000 | Ne = 2000000000: must be at most 50000000 (entrain.conf:1)",
+        "sweep_parts = 2000000000 | sweep_parts = 2000000000: must be at most 100000 (entrain.conf:1)",
         "Ne = 100, Ni = 100 | Ni = 100: Ne + Ni must be Ncells = 4096, but is 200 (entrain.conf:1)",
         "Ni = 100 | Ni = 100: Ne + Ni must be Ncells = 4096, but is 2148 (entrain.conf:1)",
         "K = 3000 | K = 3000: too large: each neuron connects to 2 K others, and there are only 4095 (entrain.conf:1)",

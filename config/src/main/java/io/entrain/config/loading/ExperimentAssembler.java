@@ -67,7 +67,7 @@ final class ExperimentAssembler {
     int neurons = integer("Ncells");
     return new ExperimentConfig(
         time(),
-        new PopulationConfig(neurons, integer("Ne"), integer("LX")),
+        new PopulationConfig(neurons, Math.min(integer("Ne"), PopulationConfig.MAX_NEURONS), integer("LX")),
         new Dynamics(cell.cell(), synapses(), noise(sig.value()), learning()),
         new NumericsConfig(evaluator.choice("FloatPrecision", Precision.class), covariance(), evaluator.text("PCompute").equals("rows")),
         new Generators(staticWiring.value(), plasticWiring.value(), stimulus.value(), targets.value(), feedForwardRates.value()),

@@ -6,6 +6,7 @@ import io.entrain.config.CovarianceFormat;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NeuronValues;
 import io.entrain.config.NumericsConfig;
+import io.entrain.config.PopulationConfig;
 import io.entrain.config.WeightSign;
 import io.entrain.config.catalog.Limit;
 import io.entrain.config.catalog.ParameterCatalog;
@@ -26,6 +27,8 @@ final class ExperimentRules {
   private static final Set<ParameterKind> CHOICES = Set.of(ParameterKind.CHOICE, ParameterKind.CHOICE_OR_PLUGIN, ParameterKind.BOOLEAN);
 
   private static final double LARGEST_FLOAT16 = 65504;
+  /** More than the inputs that a neuron can have, and few enough that no index of a part overflows. */
+  private static final int MAX_SWEEP_PARTS = 100_000;
 
   private final Evaluator evaluator;
   private final Requirements requirements;
@@ -58,11 +61,15 @@ final class ExperimentRules {
   }
 
   private void ranges() {
+    for (String key : List.of("Ncells", "Ne", "LX")) {
+      require(!(value(key) > PopulationConfig.MAX_NEURONS), key, "must be at most " + PopulationConfig.MAX_NEURONS);
+    }
     for (ParameterSpec spec : ParameterCatalog.all()) {
       if (spec.limit() != Limit.NONE) {
         require(spec.limit().permits(value(spec.key())), spec.key(), spec.limit().rule());
       }
     }
+    require(!(value("sweep_parts") > MAX_SWEEP_PARTS), "sweep_parts", "must be at most " + MAX_SWEEP_PARTS);
     for (String key : TIME_CONSTANTS) {
       require(!(value(key) < value("dt")), key, "must be at least dt = " + ValueText.plain(value("dt")) + " ms");
     }

@@ -3,6 +3,7 @@ package io.entrain.config.parsing;
 import io.entrain.config.ConfigException;
 import io.entrain.files.TextFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -13,15 +14,25 @@ final class ParameterText {
   /** As programs for old Macs write. HOCON would take all lines after a comment as part of it. */
   private static final Pattern OLD_LINE_END = Pattern.compile("\r(?!\n)");
 
+  /** Parsing a list of short numbers takes up to this many bytes of heap for each byte of the file. */
+  private static final int HEAP_PER_BYTE = 500;
+
   private ParameterText() {}
 
   /**
    * The content of a file, without byte order mark. Lines end with a line feed, or with a carriage return and a line feed.
    *
-   * @throws ConfigException if the file cannot be read, or has another encoding and characters outside of comments depend on it
+   * @throws ConfigException if the file cannot be read, is too large for the heap, or has another encoding and characters outside of
+   *     comments depend on it
    */
   static String read(Path file) {
     try {
+      long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE;
+      if (Files.size(file) > maxBytes) {
+        throw new ConfigException(
+            "%s: is too large: this process can read %d kB of parameters; give values of single neurons as datasets (file.h5:/name), "
+                .formatted(file, maxBytes / 1000) + "or raise -Xmx");
+      }
       String text = OLD_LINE_END.matcher(TextFile.readUnicode(file)).replaceAll("\n");
       requireReadable(file, text);
       return text;

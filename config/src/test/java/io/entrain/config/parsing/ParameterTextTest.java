@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,6 +37,15 @@ class ParameterTextTest {
   void shouldRefuseUtf16WithoutAByteOrderMark(String charset) throws IOException {
     Path file = file(TEXT, Charset.forName(charset));
     assertThatThrownBy(() -> ParameterText.read(file)).hasMessageStartingWith("seed = 1: ").hasMessageContaining("save the file as UTF-8");
+  }
+
+  @Test
+  void shouldRefuseAFileThatWouldExhaustTheHeap() throws IOException {
+    Path file = directory.resolve("entrain.conf");
+    try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      sparse.setLength(Runtime.getRuntime().maxMemory() / 400);
+    }
+    assertThatThrownBy(() -> ParameterText.read(file)).isInstanceOf(ConfigException.class).hasMessageContaining("is too large");
   }
 
   @Test
