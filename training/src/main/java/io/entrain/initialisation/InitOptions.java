@@ -1,5 +1,6 @@
 package io.entrain.initialisation;
 
+import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.ExperimentGenerator;
 import io.entrain.experiment.NeuronChoice;
@@ -30,6 +31,13 @@ public record InitOptions(
     WiringOptions wiring,
     GivenSettings settings,
     TargetRefinement refinement) {
+  /** The result of each loop lists all tasks, so more of them could not be trained even by the smallest network. */
+  public static final int MAX_TASKS = 100_000;
+
+  public InitOptions {
+    ConfigException.requireAtMost(MAX_TASKS, "--tasks", tasks);
+  }
+
   /** Options for an initialisation that does not refine the targets. */
   public InitOptions(
       int tasks,

@@ -20,6 +20,9 @@ import io.entrain.simulation.NetworkSize;
  * @param memory memory of a process that trains the whole network
  */
 public record DataSizes(int neurons, int plasticInputs, int covariances, NetworkMemory memory, Disk disk) {
+  /** More than any machine has, and small enough to be multiplied by the bytes of a number and summed. */
+  public static final double MAX_SIZE = 1e17;
+
   /** Files of the initialisation, and of one checkpoint. */
   public record Disk(long initialisation, long checkpoint) {}
 
@@ -32,12 +35,12 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     long real = config.numerics().state().bytes();
     long plastic = (long) neurons * plasticInputs;
     long stationary = 2L * neurons * config.dynamics().synapses().k();
-    long stimulus = real * neurons * tasks * time.stimulusRows();
-    long targets = real * neurons * tasks * time.targetRows();
+    long stimulus = product(real * neurons, (long) tasks * time.stimulusRows());
+    long targets = product(real * neurons, (long) tasks * time.targetRows());
     boolean drawn =
         stimulus > ExperimentGenerator.LARGEST_STIMULUS && config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
     boolean stored = config.numerics().covariance() instanceof CovarianceConfig.Stored;
-    long numbers = Math.round(neurons * network.covarianceLength() * (stored ? unshared : 1));
+    long numbers = Math.round(product(neurons, network.covarianceLength()) * (stored ? unshared : 1));
     boolean byRows = config.numerics().byRows();
     long covariances = (byRows ? network.inputLists() * FloatRowCovariance.numbers(plasticInputs) : numbers) * bytes(config.numerics());
     long weights = real * plastic;
@@ -57,6 +60,11 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
     return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
+  }
+
+  /** Mistyped parameters must not make a size overflow, because it could then seem to fit. */
+  private static long product(long left, long right) {
+    return (long) Math.min((double) left * right, MAX_SIZE);
   }
 
   private static int bytes(NumericsConfig numerics) {

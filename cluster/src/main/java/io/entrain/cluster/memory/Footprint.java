@@ -32,10 +32,11 @@ import java.util.stream.Collectors;
  * @param gpuBytes memory that a GPU needs for a number of neurons; a part of it depends on the whole network
  * @param speed how long a trial takes
  * @param work the time that the first n neurons take on processors, in any unit
+ * @param nodeBytes heap that each node needs for any number of them
  */
 public record Footprint(
     int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed,
-    IntToLongFunction work) {
+    IntToLongFunction work, long nodeBytes) {
   /** A network whose parameters cannot be read. It is assumed to fit on every node, and to gain nothing from GPUs. */
   public static final Footprint UNKNOWN = new Footprint(1, 0, 0, true, _ -> 0, new SpeedEstimate(1, Integer.MAX_VALUE, 1, 1));
 
@@ -50,7 +51,7 @@ public record Footprint(
 
   /** A network whose neurons all take the same time. */
   public Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes, SpeedEstimate speed) {
-    this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, speed, count -> count);
+    this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, speed, count -> count, 0);
   }
 
   /** Such a network whose speed is proportional to that of the nodes. */
@@ -68,16 +69,25 @@ public record Footprint(
     return of(loaded, directory, true);
   }
 
+  /** The same for a run that first initialises the directory with this number of tasks, unless that was done. */
+  public static Footprint withInitialisation(LoadedConfig loaded, Path directory, int initTasks) {
+    return of(loaded, directory, true, initTasks);
+  }
+
   /** As the other method. {@code learns}: false for trials without learning. */
   public static Footprint of(LoadedConfig loaded, Path directory, boolean learns) {
+    return of(loaded, directory, learns, 1);
+  }
+
+  private static Footprint of(LoadedConfig loaded, Path directory, boolean learns, int initTasks) {
     ExperimentConfig config = loaded.experiment();
     NetworkSize trained = NeuronMemory.size(config);
-    int tasks = 1;
+    int tasks = Math.max(1, initTasks);
     IntToLongFunction work = count -> count;
     try {
       ExperimentFiles files = ExperimentDirectory.local(directory, loaded).files();
       trained = files.storedSize().orElse(trained);
-      tasks = files.tasks();
+      tasks = files.complete() ? files.tasks() : Math.max(tasks, files.tasks());
       work = NeuronWork.cumulative(files);
     } catch (DataFileException _) {
       // The shards report what is wrong with the files.
@@ -90,7 +100,8 @@ public record Footprint(
     return new Footprint(
         size.neurons(), memory.bytes(), memory.threadBytes(), possible,
         count -> gpus.map(backend -> backend.minDeviceBytes(size.part(count))).orElse(0L),
-        SpeedEstimate.of(size, Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU)).orElseGet(Backend::processors)), work);
+        SpeedEstimate.of(size, Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU)).orElseGet(Backend::processors)), work,
+        memory.nodeBytes());
   }
 
   /** The estimated seconds of a trial on one node, with the faster hardware that it may use. */
@@ -106,7 +117,7 @@ public record Footprint(
 
   /** The heap that the whole network needs on one thread. */
   public long bytes() {
-    return threadBytes + neurons * neuronBytes;
+    return nodeBytes + threadBytes + neurons * neuronBytes;
   }
 
   /**
@@ -118,7 +129,7 @@ public record Footprint(
     if (neuronBytes == 0) {
       return Optional.empty();
     }
-    NeuronMemory memory = new NeuronMemory(neuronBytes, threadBytes);
+    NeuronMemory memory = new NeuronMemory(neuronBytes, threadBytes, nodeBytes);
     int used = count == 0 ? nodes.size() : count;
     long room = nodes.stream().map(node -> Math.min(neurons, Math.max(fittingOnGpus(node), memory.limit(node))))
         .sorted(Comparator.reverseOrder()).limit(used).mapToLong(Long::longValue).sum();
@@ -177,6 +188,6 @@ public record Footprint(
 
   /** Number of such neurons that the processors of a node may simulate.  */
   public long fittingOnProcessors(NodeFacts node) {
-    return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, threadBytes).fitting(node);
+    return node.capacity().gpusRequired() ? 0 : new NeuronMemory(neuronBytes, threadBytes, nodeBytes).fitting(node);
   }
 }

@@ -37,6 +37,7 @@ import io.entrain.files.PortablePaths;
 import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
+import io.entrain.initialisation.InitOptions;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.training.LoopView;
 import java.io.IOException;
@@ -224,6 +225,7 @@ final class RunQueue {
           "directory = %s: the nodes have no such directory below %s; 'entrain submit' sends one that is on your machine and has an %s"
               .formatted(SafeText.quoted(submit.directory()), roots.roots().getFirst(), ConfigLoader.FILE_NAME));
     }
+    ConfigException.requireAtMost(InitOptions.MAX_TASKS, "--tasks", submit.settings().initTasks());
     LoadedConfig _ = submit.settings().initTasks() > 0 ? ConfigLoader.loadOrDrawSeed(resolved) : ConfigLoader.load(resolved);
   }
 
@@ -369,7 +371,7 @@ final class RunQueue {
   Footprint footprint(RunEntry entry) {
     try {
       return entry.request().options().job() == null
-          ? Footprint.of(ConfigLoader.load(directory(entry)), directory(entry))
+          ? Footprint.withInitialisation(ConfigLoader.load(directory(entry)), directory(entry), entry.request().options().initTasks())
           : Footprint.UNKNOWN;
     } catch (RuntimeException _) {
       return Footprint.UNKNOWN;
@@ -400,7 +402,8 @@ final class RunQueue {
     LoadedConfig loaded = ConfigLoader.load(directory);
     RunSetup setup = new RunSetup(
         id, directory, loaded, CheckpointStore.shared(directory, loaded.experiment().digest()), settings.retries(), opener,
-        PluginLoader.ofSourcesIn(settings.plugins()), () -> EventLog.digests(directory, id));
+        PluginLoader.ofSourcesIn(settings.plugins()), () -> EventLog.digests(directory, id),
+        Footprint.withInitialisation(loaded, directory, entry.request().options().initTasks()));
     return TrainingSupervisor.reportingTo(setup, nodes, observer);
   }
 

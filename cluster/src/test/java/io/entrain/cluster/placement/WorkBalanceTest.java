@@ -13,7 +13,7 @@ class WorkBalanceTest {
   private static Footprint network(double factor) {
     return new Footprint(
         1600, 0, 0, false, _ -> 0, Footprint.UNKNOWN.speed(),
-        count -> Math.min(count, 800) + Math.round(factor * Math.max(0, count - 800)));
+        count -> Math.min(count, 800) + Math.round(factor * Math.max(0, count - 800)), 0);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static picocli.CommandLine.populateCommand;
 
+import io.entrain.cluster.SmallNetwork;
 import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.JobProgress;
@@ -19,6 +20,7 @@ import io.entrain.cluster.training.SubmittedRun;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
 import io.entrain.request.TestRequest;
+import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +32,60 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunQueueTest {
   @TempDir
   Path root;
+
+  private ControlProtocol.Submit initialisation(int tasks) {
+    return new ControlProtocol.Submit("key-" + tasks, "data", new RunOptions(TrainOptions.ofLoops(1), tasks), 0, null);
+  }
+
+  @Test
+  void shouldCountTheMemoryOfTheTasksThatARunInitialises() throws IOException {
+    SmallNetwork.parameters(root.resolve("data"), "");
+    RunQueue queue = QueuedRuns.queue(root);
+    long one = queue.footprint(queue.submit(initialisation(1)).entry()).bytes();
+    long many = queue.footprint(queue.submit(initialisation(5000)).entry()).bytes();
+    long targetBytes = 120 * 10 * Float.BYTES;
+    assertThat(many - one).isGreaterThanOrEqualTo(4999 * targetBytes);
+  }
+
+  /** Each of these has exhausted a heap of 256 MB, although its neurons and synapses need little. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      100000 | train_duration = 40 ms
+      1      | train_duration = 3000 s
+      1      | train_duration = 400 s, synaptic_delay = 300 s
+      1      | train_duration = 2000 s, LX = 2000, learn_every = 1 s, wid = 1 s
+      """)
+  void shouldCountTheMemoryOfManyTasksAndLongTrials(int tasks, String parameters) throws IOException {
+    Files.writeString(
+        Files.createDirectory(root.resolve("data")).resolve("entrain.conf"),
+        "seed = 1, Ncells = 16, K = 2, L = 2, dt = 0.5 ms, refrac = 0.5 ms, stim_on = 5 ms, stim_off = 10 ms, u0_skip_time = 10 ms, "
+            + parameters);
+    RunQueue queue = QueuedRuns.queue(root);
+    assertThat(queue.footprint(queue.submit(initialisation(tasks)).entry()).bytes()).isGreaterThan(220L << 20);
+  }
+
+  @Test
+  void shouldRefuseAMistypedNumberOfTasks() throws IOException {
+    SmallNetwork.parameters(root.resolve("data"), "");
+    assertThatThrownBy(() -> QueuedRuns.queue(root).check(initialisation(100_000_000)))
+        .hasMessage("--tasks = 100000000: must be at most 100000");
+  }
+
+  @Test
+  void shouldNotLetTheMemoryOfAHugeNetworkOverflow() throws IOException {
+    Files.createDirectory(root.resolve("data"));
+    Files.writeString(root.resolve("data/entrain.conf"), "seed = 1, Ncells = 50000000, K = 100, L = 10, train_duration = 1000 s");
+    RunQueue queue = QueuedRuns.queue(root);
+    for (int tasks : new int[] {500_000, 700_000, Integer.MAX_VALUE}) {
+      assertThat(queue.footprint(queue.submit(initialisation(tasks)).entry()).bytes()).isBetween(1L << 56, 1L << 59);
+    }
+  }
 
   @Test
   void shouldSelectTheNextRunWhenAQueuedRunCannotBeStarted() {
