@@ -51,6 +51,7 @@ public final class PerturbationRunner {
   /** The recovery from a percentage of the neurons is that of this number of random sets, each with a fraction of the trials. */
   private static final int DRAWS = 8;
   private static final double DRAW_TRIAL_FRACTION = 0.2;
+  private static final int MAX_CONTROLS = 10_000;
 
   /** The trials without a perturbation may take this fraction of the heap, unless those of a single period need more. */
   private static final double REFERENCE_HEAP_FRACTION = 0.125;
@@ -133,9 +134,10 @@ public final class PerturbationRunner {
     List<PlannedPerturbation> planned =
         choices.stream().map(choice -> PlannedPerturbation.of(choice, experiment, attributes, recorded, options.controls() > 0)).toList();
     List<Integer> cutSynapses = planned.stream().map(perturbation -> perturbation.cut().map(this::count).orElse(0)).toList();
-    int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
+    int trials = TrialBatch.count(options.trials(), experiment.tasks().size());
     List<List<PlannedPerturbation>> groups = sharingReferences(planned, trials);
-    total = trials * (2 * groups.size() + planned.size() * (1 + options.controls()));
+    ConfigException.requireAtMost(MAX_CONTROLS, "--controls", options.controls());
+    total = Math.clamp(trials * (2L * groups.size() + planned.size() * (1L + options.controls())), 0, Integer.MAX_VALUE);
     int index = 0;
     for (List<PlannedPerturbation> group : groups) {
       List<Steps> periods = group.stream().map(Steps::of).distinct().toList();

@@ -11,6 +11,7 @@ import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.TimeBins.Period;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
+import io.entrain.training.TestOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,18 @@ class PerturbationRunnerTest {
 
   private static PerturbationOptions pairs(int trials, int threads) {
     return new PerturbationOptions(trials, 0, null, threads, null, null, null);
+  }
+
+  @Test
+  void shouldRefuseMistypedNumbersOfTrialsAndControls() throws IOException {
+    new SmallExperiment(directory, "").init();
+    Change change = new Change.Silence("10%");
+    assertThatThrownBy(() -> test(change, null, null, pairs(1_000_000_000, 1))).isInstanceOf(ConfigException.class)
+        .hasMessageStartingWith("trials (-n) = 1000000000: must be at most 1000000");
+    assertThatThrownBy(() -> test(change, null, null, new PerturbationOptions(2, 2_000_000_000, null, 1, null, null, null)))
+        .hasMessage("--controls = 2000000000: must be at most 10000");
+    assertThatThrownBy(() -> LocalExperiment.open(directory).test(new TestOptions(2_000_000_000, null, null, 1), ProgressListener.NONE))
+        .isInstanceOf(ConfigException.class).hasMessageStartingWith("trials (-n) = 2000000000: must be at most 1000000");
   }
 
   @Test

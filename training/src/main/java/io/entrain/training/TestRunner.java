@@ -80,13 +80,13 @@ public final class TestRunner {
 
   /** Runs the trials. Writes the file of spikes into a folder, if the options ask for it. */
   public TestResults run(Path folder, TrainingListener listener) {
+    int trials = TrialBatch.count(options.trials(), experiment.tasks().size());
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
       return runTrials(listener);
     }
     Path file = folder.resolve(output.format().fileName());
     TimeConfig time = config.time();
-    int trials = Math.multiplyExact(options.trials(), experiment.tasks().size());
     try (SpikeLog log = new SpikeLog(file, trials, recorded(output.neurons()), time.steps(), time.dtMs())) {
       spikes = log;
       TestResults results = runTrials(listener);

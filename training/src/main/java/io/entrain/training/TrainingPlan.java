@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.checkpoint.TaskCorrelations;
+import io.entrain.config.ConfigException;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
 import java.time.Duration;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * follow the same plan.
  */
 public final class TrainingPlan {
+  /** A run cannot be paused or cancelled during a validation. */
+  private static final int MAX_VALIDATION_TRIALS = 10_000;
+
   private final int lastLoop;
   private final TaskChoice tasks;
   private final int correlationInterval;
@@ -50,6 +54,9 @@ public final class TrainingPlan {
     this.best = start.best();
     this.lastLoop = lastLoop;
     validation = options.validation();
+    if (validation != null) {
+      ConfigException.requireAtMost(MAX_VALIDATION_TRIALS, "validation trials", validation.trials());
+    }
     patience = options.patience();
     if (patience != null) {
       start.curve().accept(this::recordScore);

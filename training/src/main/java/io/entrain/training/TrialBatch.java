@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.config.ConfigException;
 import io.entrain.experiment.Experiment;
 import io.entrain.experiment.RandomTrialInputs;
 import io.entrain.experiment.TaskTables;
@@ -23,12 +24,29 @@ public record TrialBatch(
   /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
   public static final int PAIR_DISTANCE = 2;
 
+  /** The results of all trials are kept in memory. */
+  private static final int MAX_TRIALS = 1_000_000;
+
+  /**
+   * The number of trials of all tasks together.
+   *
+   * @throws ConfigException if they are too many
+   */
+  public static int count(int trials, int tasks) {
+    if ((long) trials * tasks > MAX_TRIALS) {
+      throw new ConfigException(
+          "trials (-n) = %d: must be at most %d for this network, whose trials are all kept in memory"
+              .formatted(trials, MAX_TRIALS / tasks));
+    }
+    return trials * tasks;
+  }
+
   /** A trial with its number in the stream, and its task, both from 0. */
   public record Trial(int number, int task) {}
 
   /** This number of trials of each task, unperturbed. The tasks take turns. */
   public static TrialBatch of(String stream, boolean antithetic, int trials, int tasks) {
-    List<Trial> all = IntStream.range(0, Math.multiplyExact(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks)).toList();
+    List<Trial> all = IntStream.range(0, count(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks)).toList();
     return new TrialBatch(stream, antithetic, all, null, List.of());
   }
 

@@ -29,6 +29,13 @@ class TrainingPlanTest {
   }
 
   @Test
+  void shouldRefuseAMistypedNumberOfValidationTrials() {
+    TrainOptions options = new TrainOptions(1, 1, false, null, EARLY, 0, new TrainOptions.ValidationInterval(1, 2_000_000_000), null);
+    assertThatThrownBy(() -> new TrainingPlan(options, TaskChoice.inTurn(1), StartingPoint.beginning(1), 1))
+        .hasMessage("validation trials = 2000000000: must be at most 10000");
+  }
+
+  @Test
   void shouldContinueFromTheRestoredLoopAndAlternateBetweenTasks() {
     StartingPoint start = new StartingPoint(7, TaskCorrelations.none(2), Double.NaN, _ -> {});
     TrainingPlan plan = new TrainingPlan(options(3, 1, false, 0), TaskChoice.inTurn(2), start, 10);
