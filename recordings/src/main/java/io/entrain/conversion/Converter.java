@@ -3,6 +3,7 @@ package io.entrain.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.ValueText;
 import io.entrain.conversion.ConversionSettings.Window;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.recording.ConvertedRecording;
@@ -29,6 +30,9 @@ final class Converter {
   /** Column with the mean rate of a unit in the windows of all trials, Hz. */
   private static final String RATE = "rate";
 
+  /** The time of smoothing grows with the bins on each side of a bin. The default kernel has 2000 of them in bins of 0.1 ms. */
+  private static final int MAX_SMOOTHED_BINS = 5000;
+
   private final Recording recording;
   private final ConversionSettings settings;
   private final Observation observation;
@@ -51,6 +55,11 @@ final class Converter {
         observation.emptyTrials().isEmpty() ? all : TrialPlan.of(TrialTimes.of(recording, settings, observation.emptyTrials()), settings);
     timing = plan.times().timing();
     reach = settings.smoothing().reach(timing.binWidthS());
+    if (reach > MAX_SMOOTHED_BINS) {
+      throw new ConfigException(
+          "--smooth: a kernel of %s s reaches over more than %d bins of %s ms; choose a narrower kernel, or a longer --bin"
+              .formatted(ValueText.plain(settings.smoothing().widthS()), MAX_SMOOTHED_BINS, ValueText.plain(1000 * timing.binWidthS())));
+    }
     before = observation.binsWithData(plan.used(), reach, false);
     after = observation.binsWithData(plan.used(), reach, true);
     RepeatedTrials.requireOtherActivity(plan);

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConverterTest {
   private static final int TRIALS = 6;
@@ -50,6 +52,15 @@ class ConverterTest {
 
   private static Conversion convert(ConversionSettings settings) {
     return Converter.convert(recording(), settings, "{}", ProgressListener.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.02, 100000", "0.02, 1e12", "0.00001, 0.05"})
+  void shouldRefuseSmoothingOverTooManyBins(double binS, double widthS) {
+    ConversionSettings settings = new ConversionSettings(
+        Trials.START, Optional.of(new Window(0, 0.4)), binS, new SmoothingKernel(SmoothingKernel.Shape.GAUSS, widthS), Optional.empty(),
+        Optional.empty(), List.of(), 1);
+    assertThatThrownBy(() -> convert(settings)).hasMessageStartingWith("--smooth: a kernel of ").hasMessageEndingWith("or a longer --bin");
   }
 
   @Test
