@@ -7,8 +7,10 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.Adapter;
 import akka.http.javadsl.model.HttpRequest;
+import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ParserSettings;
 import akka.http.javadsl.settings.ServerSettings;
+import akka.japi.function.Function;
 import akka.stream.KillSwitches;
 import akka.stream.SharedKillSwitch;
 import akka.stream.javadsl.Flow;
@@ -16,7 +18,6 @@ import akka.stream.javadsl.Tcp;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.security.Addresses;
-import io.entrain.cluster.transfer.DirectoryOwners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,12 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.concurrent.duration.FiniteDuration;
+import scala.jdk.javaapi.DurationConverters;
 
 /**
  * The HTTP or HTTPS server of a node's API. Forwards requests to the scheduler of runs, which may be on another node. It also listens at
@@ -69,20 +68,14 @@ public final class ApiServer {
     SchedulerClient client = new SchedulerClient(system, scheduler, localNode, setup.limits().answer());
     SharedKillSwitch streams = KillSwitches.shared("control-streams");
     MetricsPage metrics = new MetricsPage(client, localNode, setup.roots().roots().getFirst());
-    Executor files = system.dispatchers().lookup(DispatcherSelector.blocking());
-    ResultsPage page = new ResultsPage(client, setup.roots(), "Entrain " + localNode.version(), files);
-    Authentication authentication =
-        new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
-    ReadableRuns readable = new ReadableRuns(client, new DirectoryOwners(setup.roots()), new FileWork(files));
-    List<Route> routes =
-        Routes.all(
-            authentication, new RunHandlers(client, setup.roots(), files), new TransferHandlers(client, setup.roots(), files),
-            new DirectoryHandlers(client, setup.roots(), files),
-            new EventStreams(readable, setup.limits(), streams), page, metrics, localNode);
-    RequestFilter filter = new RequestFilter(system, routes, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
+    ApiContext context = new ApiContext(client, setup.roots(), system.dispatchers().lookup(DispatcherSelector.blocking()));
+    Authentication authentication = new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
+    Routes routes = new Routes(context, authentication, localNode, metrics, new EventStreams(context, setup.limits(), streams));
+    RequestFilter filter = new RequestFilter(system, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
+    Function<HttpRequest, CompletionStage<HttpResponse>> handler = filter.around(routes::open, routes::guarded).handler(system);
     ServerSettings settings = settings(ServerSettings.create(Adapter.toClassic(system)), setup.limits());
-    FirstRequest.answer(system, settings, Flow.of(HttpRequest.class).mapAsync(1, filter::handle));
-    ClientConnections connections = new ClientConnections(system, settings, setup.tls(), setup.limits(), filter);
+    FirstRequest.answer(system, settings, Flow.of(HttpRequest.class).mapAsync(1, handler));
+    ClientConnections connections = new ClientConnections(system, settings, setup.tls(), setup.limits(), handler);
     return connections.listen(setup.host(), setup.port()).thenCompose(first -> {
       InetSocketAddress address = first.localAddress();
       return includesLoopback(address.getAddress())
@@ -141,8 +134,8 @@ public final class ApiServer {
             .withModeledHeaderParsing(false);
     ServerSettings.Timeouts timeouts =
         defaults.getTimeouts()
-            .withRequestTimeout(scala(REQUEST_TIMEOUT))
-            .withLingerTimeout(scala(SHUTDOWN_TIMEOUT));
+            .withRequestTimeout(DurationConverters.toScala(REQUEST_TIMEOUT))
+            .withLingerTimeout(DurationConverters.toScala(SHUTDOWN_TIMEOUT));
     return defaults.withParserSettings(parser)
         .withTimeouts(timeouts)
         .withPipeliningLimit(1)
@@ -150,10 +143,6 @@ public final class ApiServer {
         .withTransparentHeadRequests(true)
         .withServerHeader(Optional.empty())
         .withParsingErrorHandler(RequestFilter.ParserErrorHandler.class.getName());
-  }
-
-  private static FiniteDuration scala(Duration duration) {
-    return FiniteDuration.create(duration.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private static UncheckedIOException bindFailure(ApiServerSetup setup, Throwable failure) {

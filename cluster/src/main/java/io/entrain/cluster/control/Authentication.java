@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who sends a request: programs present a token, and browsers a cookie that scripts cannot read. */
@@ -48,7 +49,8 @@ final class Authentication {
     Optional<String> session = tokens.isEmpty() ? cookie(request) : Optional.empty();
     if (session.isPresent()) {
       Caller caller =
-          sessions.find(session.get()).filter(access::includes).orElseThrow(() -> unauthorised("the session has ended: log in again", ""));
+          sessions.find(session.get()).filter(person -> fromList(() -> access.includes(person)))
+              .orElseThrow(() -> unauthorised("the session has ended: log in again", ""));
       if (!request.method().equals(HttpMethods.GET)) {
         requireSameOrigin(request);
       }
@@ -66,8 +68,13 @@ final class Authentication {
   }
 
   private Optional<Caller> find(String token) {
+    return fromList(() -> access.find(token));
+  }
+
+  /** A list of people that cannot be used is no mistake of the client. */
+  private static <T> T fromList(Supplier<T> reading) {
     try {
-      return access.find(token);
+      return reading.get();
     } catch (ConfigException e) {
       throw Problem.of(500, String.valueOf(e.getMessage()));
     }
@@ -118,8 +125,8 @@ final class Authentication {
   }
 
   /** Logs a browser in, with a token or a code. */
-  CompletionStage<HttpResponse> login(ApiRequest request) {
-    LoginBody body = ApiJson.read(request.body(), LoginBody.class);
+  CompletionStage<HttpResponse> login(ApiRequest request, byte[] json) {
+    LoginBody body = ApiJson.read(json, LoginBody.class);
     Optional<Caller> caller =
         body.code() != null ? sessions.redeem(body.code()) : Optional.ofNullable(body.token()).flatMap(this::find);
     if (caller.isEmpty()) {

@@ -8,6 +8,7 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
 import akka.japi.Pair;
+import akka.japi.function.Function;
 import akka.stream.KillSwitches;
 import akka.stream.TLSClosing;
 import akka.stream.TLSProtocol.SessionBytes;
@@ -45,17 +46,19 @@ final class ClientConnections {
   private final ServerSettings settings;
   private final Optional<TlsMaterial> tls;
   private final Limits limits;
-  private final RequestFilter filter;
+  private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
   private final Set<UniqueKillSwitch> open = ConcurrentHashMap.newKeySet();
   /** A connection has one request at a time. */
   private final Map<Client, CompletableFuture<HttpResponse>> requests = new ConcurrentHashMap<>();
 
-  ClientConnections(ActorSystem<?> system, ServerSettings settings, Optional<TlsMaterial> tls, Limits limits, RequestFilter filter) {
+  ClientConnections(
+      ActorSystem<?> system, ServerSettings settings, Optional<TlsMaterial> tls, Limits limits,
+      Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
     this.system = system;
     this.settings = settings;
     this.tls = tls;
     this.limits = limits;
-    this.filter = filter;
+    this.handler = handler;
   }
 
   /** Accepts connections at an address. */
@@ -91,8 +94,9 @@ final class ClientConnections {
         .orElseGet(() -> TLSPlacebo.getInstance().reversed().join(Flow.of(SessionBytes.class).map(SslTlsInbound.class::cast).via(http)));
   }
 
-  private CompletionStage<HttpResponse> answer(HttpRequest request, Client client) {
-    CompletableFuture<HttpResponse> response = filter.handle(request, () -> client.authenticated = true).toCompletableFuture();
+  private CompletionStage<HttpResponse> answer(HttpRequest request, Client client) throws Exception {
+    HttpRequest marked = request.addAttribute(RequestFilter.ON_AUTHENTICATED, () -> client.authenticated = true);
+    CompletableFuture<HttpResponse> response = handler.apply(marked).toCompletableFuture();
     requests.put(client, response);
     return response.whenComplete((_, _) -> requests.remove(client));
   }

@@ -15,7 +15,6 @@ import io.entrain.cluster.security.AccessList.Caller;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -31,20 +30,19 @@ final class EventStreams {
   private static final ByteString BEGIN = ByteString.fromString("retry: 2000\n\n");
   private static final ByteString HEARTBEAT = ByteString.fromString(": still here\n\n");
 
-  private final ReadableRuns runs;
+  private final ApiContext runs;
   private final Limits limits;
   private final SharedKillSwitch end;
   private final AtomicInteger open = new AtomicInteger();
 
   /** Creates the handler. {@code end} ends all streams. */
-  EventStreams(ReadableRuns runs, Limits limits, SharedKillSwitch end) {
+  EventStreams(ApiContext runs, Limits limits, SharedKillSwitch end) {
     this.runs = runs;
     this.limits = limits;
     this.end = end;
   }
 
-  CompletionStage<HttpResponse> ofRun(ApiRequest request) {
-    String run = request.path("id");
+  CompletionStage<HttpResponse> ofRun(ApiRequest request, String run) {
     long after = after(request);
     requireFreeStream();
     return runs.read(run, request.caller(), _ -> response(run, after, request.caller()));
@@ -93,9 +91,8 @@ final class EventStreams {
   }
 
   private static Problem endedBy(Throwable failure) {
-    return (failure instanceof CompletionException ? failure.getCause() : failure) instanceof Problem known && known.status() == 403
-        ? known
-        : Problem.later("the scheduler of runs does not answer; try again later");
+    Problem problem = Problem.of(failure);
+    return problem.status() == 403 ? problem : Problem.later("the scheduler of runs does not answer; try again later");
   }
 
   private Source<ByteString, NotUsed> events(@Nullable String run, long after, Caller caller) {

@@ -103,7 +103,7 @@ final class MetricsPage implements AutoCloseable {
                 run -> ofLoop(run, LoopView::correlation)));
   }
 
-  CompletionStage<HttpResponse> show(ApiRequest request) {
+  CompletionStage<HttpResponse> show() {
     CompletionStage<ControlProtocol.Runs> pendingRuns =
         scheduler.ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(null, RunHandlers.MAX_LIMIT, replyTo));
     CompletionStage<ControlProtocol.Nodes> pendingNodes = scheduler.ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new);

@@ -1,18 +1,31 @@
 package io.entrain.cluster.control;
 
+import static akka.http.javadsl.server.Directives.complete;
+import static akka.http.javadsl.server.Directives.concat;
+import static akka.http.javadsl.server.Directives.extractRequest;
+import static akka.http.javadsl.server.Directives.failWith;
+import static akka.http.javadsl.server.Directives.handleExceptions;
+import static akka.http.javadsl.server.Directives.handleRejections;
+import static akka.http.javadsl.server.Directives.mapResponse;
+import static akka.http.javadsl.server.Directives.respondWithHeader;
+import static akka.http.javadsl.server.Directives.respondWithHeaders;
+
 import akka.actor.typed.ActorSystem;
 import akka.event.LoggingAdapter;
 import akka.http.ParsingErrorHandler;
+import akka.http.javadsl.model.AttributeKey;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.RemoteAddress;
-import akka.http.javadsl.model.RequestEntity;
 import akka.http.javadsl.model.headers.Connection;
 import akka.http.javadsl.model.headers.RawHeader;
-import akka.http.scaladsl.model.EntityStreamSizeException;
+import akka.http.javadsl.server.ExceptionHandler;
+import akka.http.javadsl.server.MethodRejection;
+import akka.http.javadsl.server.RejectionHandler;
+import akka.http.javadsl.server.Route;
 import akka.http.scaladsl.model.ErrorInfo;
 import akka.http.scaladsl.model.StatusCode;
 import akka.http.scaladsl.settings.ServerSettings;
@@ -20,8 +33,6 @@ import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
-import io.entrain.cluster.control.Route.Access;
-import io.entrain.cluster.control.Route.Body;
 import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
@@ -30,21 +41,21 @@ import io.entrain.files.SafeText;
 import io.entrain.provenance.Release;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks requests and passes them to their handlers. Checks the {@code Host} header first, then the token, then path, method and body.
+ * The directives around all routes. They check the {@code Host} header, then the token, and turn every failure into a {@link Problem}.
  * After a wrong host or token the connection is closed, so unauthenticated clients can send only one request per connection.
  */
 final class RequestFilter {
+  /** An attribute of a request that runs as soon as its token is accepted, which can be long before the response is ready. */
+  static final AttributeKey<Runnable> ON_AUTHENTICATED = AttributeKey.create("on-authenticated", Runnable.class);
+
   private static final Logger LOG = LoggerFactory.getLogger(RequestFilter.class);
-  private static final int FORBIDDEN = 403;
   /** How often a stream without data checks its token. */
   private static final Duration STREAM_CHECK = Duration.ofSeconds(1);
   private static final Caller ANYBODY = new Caller("", Level.READ, "");
@@ -55,175 +66,125 @@ final class RequestFilter {
   private static final HttpHeader CLOSE = Connection.create("close");
 
   private final ActorSystem<?> system;
-  private final List<Route> routes;
   private final ApiServerSetup setup;
   private final Authentication authentication;
   private final AuditLog audit;
 
-  RequestFilter(ActorSystem<?> system, List<Route> routes, ApiServerSetup setup, Authentication authentication, AuditLog audit) {
+  RequestFilter(ActorSystem<?> system, ApiServerSetup setup, Authentication authentication, AuditLog audit) {
     this.system = system;
-    this.routes = routes;
     this.setup = setup;
     this.authentication = authentication;
     this.audit = audit;
   }
 
-  /** Returns the response to a request that came without a connection; the stage never fails. */
-  CompletionStage<HttpResponse> handle(HttpRequest request) {
-    return handle(request, () -> {});
+  Limits limits() {
+    return setup.limits();
   }
 
   /**
-   * Returns the response; the stage never fails.
+   * Returns the route of the server.
    *
-   * @param onAuthenticated runs as soon as the token is accepted, which can be long before the response is ready
+   * @param open the routes that need no token
+   * @param guarded all others; without a token, a client does not learn which of them exist
    */
-  CompletionStage<HttpResponse> handle(HttpRequest request, Runnable onAuthenticated) {
-    CompletionStage<HttpResponse> response;
-    try {
-      response = admit(request, onAuthenticated);
-    } catch (Problem e) {
-      response = CompletableFuture.failedStage(e);
-    }
-    return response.exceptionally(failure -> refuse(request, failure)).thenApply(answer -> answer.addHeaders(ALWAYS));
+  Route around(Function<ApiRequest, Route> open, Function<ApiRequest, Route> guarded) {
+    return extractRequest(http -> {
+      Route withoutToken = respondWithHeader(CLOSE, () -> open.apply(new ApiRequest(http, ANYBODY, this)));
+      Route withToken = extractRequest(_ -> guarded.apply(new ApiRequest(http, authenticate(http), this)));
+      Route routes = handleRejections(rejections(http), () -> concat(withoutToken, withToken));
+      return respondWithHeaders(ALWAYS, () -> withProblems(http, () -> routes));
+    });
   }
 
-  private CompletionStage<HttpResponse> admit(HttpRequest request, Runnable onAuthenticated) {
-    String path = request.getUri().getPathString();
-    boolean open = routes.stream().anyMatch(route -> route.access() == Access.ANYBODY && route.template().equals(path));
-    Caller caller = open ? ANYBODY : authenticate(request, onAuthenticated);
-    Route.Match match = Route.find(routes, request.method(), path);
-    if (match.route().changes() && caller.level() == Level.READ) {
-      audit.refused(remote(request) + " " + caller.name(), description(request), FORBIDDEN);
-      throw Problem.of(FORBIDDEN, caller.name() + " may read, but not change anything");
-    }
-    Map<String, String> query = ApiRequest.query(request, match.route());
-    CompletionStage<HttpResponse> response = body(request, match.route()).thenCompose(body -> {
-      if (!open && body.length > 0) {
-        authenticate(request, onAuthenticated); // a body can take minutes to arrive
+  private static RejectionHandler rejections(HttpRequest http) {
+    return RejectionHandler.newBuilder().handleAll(MethodRejection.class, others -> {
+      String methods = others.stream().map(other -> other.supported().value()).collect(Collectors.joining(", "));
+      return failWith(Problem.of(405, SafeText.ascii(description(http)) + ": must be " + methods).with("Allow", methods));
+    }).handleNotFound(failWith(Problem.of(404, "unknown path " + SafeText.ascii(http.getUri().getPathString())))).build();
+  }
+
+  private Route withProblems(HttpRequest http, Supplier<Route> inner) {
+    return handleExceptions(ExceptionHandler.newBuilder().matchAny(failure -> complete(refuse(http, failure))).build(), inner);
+  }
+
+  private Caller authenticate(HttpRequest http) {
+    try {
+      List<String> hosts = ApiRequest.values(http, "Host");
+      if (hosts.size() != 1 || !setup.hosts().accepts(hosts.getFirst())) {
+        String received = hosts.isEmpty() ? "no host" : SafeText.ascii(String.join(", ", hosts));
+        throw Problem.of(421, "the request is meant for " + received + ", which is not this node");
       }
-      return match.route().handler().handle(new ApiRequest(request, caller, match.values(), query, body));
-    });
-    if (match.route().changes() && match.route().body() != Body.PART) {
-      return response.whenComplete(
-          (answer, failure) -> audit.changed(
-              remote(request), caller.name(), description(request),
-              failure == null ? answer.status().intValue() : problem(failure).status()));
+      Caller caller = authentication.caller(http);
+      http.getAttribute(ON_AUTHENTICATED).ifPresent(Runnable::run);
+      return caller;
+    } catch (Problem e) {
+      audit.refused(remote(http), description(http), e.status());
+      throw e.andClose();
     }
-    return response.thenApply(answer -> open ? answer.addHeader(CLOSE) : whileAuthenticated(request, answer));
+  }
+
+  /** Refuses a request whose token was removed since it began. */
+  void requireAdmitted(ApiRequest request) {
+    if (!request.caller().equals(ANYBODY)) {
+      authenticate(request.http());
+    }
   }
 
   /** A token can be removed while its request waits for events, or is answered by a stream. Nothing more is sent from then on. */
-  private HttpResponse whileAuthenticated(HttpRequest request, HttpResponse response) {
-    authenticate(request, () -> {});
+  HttpResponse whileAdmitted(ApiRequest request, HttpResponse response) {
+    requireAdmitted(request);
     if (!response.entity().isChunked()) {
       return response;
     }
     // The entity is replaced, because one that is transformed stays open until its source has ended.
     Source<ByteString, ?> data = response.entity().getDataBytes()
         .keepAlive(STREAM_CHECK, ByteString::emptyByteString)
-        .takeWhile(_ -> isAuthenticated(request))
+        .takeWhile(_ -> isAuthenticated(request.http()))
         .filter(ByteString::nonEmpty);
     return response.withEntity(HttpEntities.createChunked(response.entity().getContentType(), data));
   }
 
-  private boolean isAuthenticated(HttpRequest request) {
+  private boolean isAuthenticated(HttpRequest http) {
     try {
-      authentication.caller(request);
+      authentication.caller(http);
       return true;
     } catch (Problem _) {
       return false;
     }
   }
 
-  /** Who sends a request. Others do not learn which paths exist. */
-  private Caller authenticate(HttpRequest request, Runnable onAuthenticated) {
-    requireHost(request);
-    try {
-      Caller caller = authentication.caller(request);
-      onAuthenticated.run();
-      return caller;
-    } catch (Problem e) {
-      throw unauthenticated(request, e);
+  /** Refuses a caller who may only read. */
+  void requireWriter(ApiRequest request) {
+    if (request.caller().level() == Level.READ) {
+      audit.refused(remote(request.http()) + " " + request.caller().name(), description(request.http()), 403);
+      throw Problem.of(403, request.caller().name() + " may read, but not change anything");
     }
   }
 
-  private void requireHost(HttpRequest request) {
-    List<String> hosts = ApiRequest.values(request, "Host");
-    if (hosts.size() != 1 || !setup.hosts().accepts(hosts.getFirst())) {
-      String received = hosts.isEmpty() ? "no host" : SafeText.ascii(String.join(", ", hosts));
-      throw unauthenticated(request, Problem.of(421, "the request is meant for " + received + ", which is not this node"));
-    }
+  /** Logs a change with its status, also if it fails. */
+  Route audited(ApiRequest request, Supplier<Route> change) {
+    return mapResponse(response -> {
+      audit.changed(remote(request.http()), request.caller().name(), description(request.http()), response.status().intValue());
+      return response;
+    }, () -> withProblems(request.http(), change));
   }
 
-  private Problem unauthenticated(HttpRequest request, Problem problem) {
-    audit.refused(remote(request), description(request), problem.status());
-    return problem.andClose();
-  }
-
-  private CompletionStage<byte[]> body(HttpRequest request, Route route) {
-    RequestEntity entity = request.entity();
-    int limit = route.body().isLong() ? Parts.BYTES : setup.limits().bodyBytes();
-    Duration time = route.body().isLong() ? Limits.LONG_BODY : setup.limits().body();
-    if (entity.getContentLengthOption().orElse(0) > limit) {
-      throw tooLong(limit);
-    }
-    boolean json = entity.getContentType().mediaType().toString().equals("application/json");
-    if (route.body().isJson() && !json) {
-      String received =
-          entity.isKnownEmpty() ? "there is no body" : "Content-Type is " + SafeText.ascii(entity.getContentType().toString());
-      throw Problem.of(415, received + ": must be application/json").with("Accept", "application/json").andClose();
-    }
-    return entity.withSizeLimit(limit).toStrict(time.toMillis(), limit, system).handle((strict, failure) -> {
-      if (failure != null) {
-        throw bodyProblem(failure, limit, time);
-      }
-      if (route.body() == Body.NONE && !strict.getData().isEmpty()) {
-        throw Problem.of(400, "the request has a body: must have none");
-      }
-      return strict.getData().toArray();
-    });
-  }
-
-  private static Problem bodyProblem(Throwable failure, int limit, Duration time) {
-    return switch (cause(failure)) {
-      case EntityStreamSizeException _ -> tooLong(limit);
-      case TimeoutException _ -> Problem.of(408, "the body did not arrive within " + time.toSeconds() + " s").andClose();
-      case Throwable other -> Problem.of(400, "the body cannot be read: " + SafeText.ascii(String.valueOf(other.getMessage()))).andClose();
-    };
-  }
-
-  private static Problem tooLong(int limit) {
-    return Problem.of(413, "the body is too long: must be at most " + limit + " bytes").andClose();
-  }
-
-  private HttpResponse refuse(HttpRequest request, Throwable failure) {
-    Problem problem = problem(failure);
+  private HttpResponse refuse(HttpRequest http, Throwable failure) {
+    Problem problem = Problem.of(failure);
     if (problem.status() == 401 && !problem.closing()) {
-      audit.refused(remote(request), description(request), problem.status()); // a login
+      audit.refused(remote(http), description(http), problem.status()); // a login
     }
     if (problem.status() == 500) {
-      LOG.warn("{} failed", SafeText.ascii(description(request)), failure);
+      LOG.warn("{} failed", SafeText.ascii(description(http)), failure);
     }
-    HttpResponse response = problem.response();
     if (problem.closing()) {
-      request.entity().getDataBytes().runWith(Sink.cancelled(), system);
-      return response.addHeader(CLOSE);
+      http.entity().getDataBytes().runWith(Sink.cancelled(), system);
+      return problem.response().addHeader(CLOSE);
     }
-    if (!request.entity().isStrict()) {
-      request.entity().withSizeLimit(Parts.BYTES).discardBytes(system);
+    if (!http.entity().isStrict()) {
+      http.entity().withSizeLimit(Parts.BYTES).discardBytes(system);
     }
-    return response;
-  }
-
-  private static Problem problem(Throwable failure) {
-    return cause(failure) instanceof Problem known
-        ? known
-        : Problem.of(500, "internal error; see the log of the node");
-  }
-
-  private static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+    return problem.response();
   }
 
   private static String remote(HttpRequest request) {

@@ -1,10 +1,17 @@
 package io.entrain.cluster.control;
 
+import static akka.http.javadsl.server.Directives.concat;
+import static akka.http.javadsl.server.Directives.path;
+import static akka.http.javadsl.server.Directives.pathEnd;
+import static akka.http.javadsl.server.PathMatchers.segment;
+
+import akka.actor.typed.ActorRef;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
+import akka.http.javadsl.server.Route;
+import io.entrain.cluster.control.ApiRequest.Body;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
-import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Job;
@@ -12,7 +19,6 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
-import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.transfer.DirectoryOwners;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
@@ -23,7 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +44,7 @@ final class RunHandlers {
 
   private final SchedulerClient scheduler;
   private final DirectoryOwners owners;
-  private final FileWork files;
-  private final ReadableRuns readable;
+  private final ApiContext context;
 
   /**
    * Body of a request to submit a run.
@@ -59,28 +64,46 @@ final class RunHandlers {
     }
   }
 
-  /** {@code files}: runs work that waits for files. */
-  RunHandlers(SchedulerClient scheduler, ConfinedRoots roots, Executor files) {
-    this.scheduler = scheduler;
-    owners = new DirectoryOwners(roots);
-    this.files = new FileWork(files);
-    readable = new ReadableRuns(scheduler, owners, this.files);
+  RunHandlers(ApiContext context) {
+    this.context = context;
+    scheduler = context.scheduler();
+    owners = context.owners();
   }
 
-  CompletionStage<HttpResponse> submit(ApiRequest request) {
+  Route routes(ApiRequest request) {
+    return concat(
+        path("runs", () -> request.change(Body.JSON, body -> submit(request, body))),
+        path("runs", () -> request.read(() -> list(request), "directory", "limit")),
+        path(segment("operations").slash(segment()), id -> request.read(() -> operation(id))),
+        path("nodes", () -> request.read(this::nodes)),
+        path(segment("nodes").slash(segment()).slash("drain"), node -> request.change(Body.NONE, _ -> drain(request, node))));
+  }
+
+  /** The routes below the path of a run. */
+  Route routes(ApiRequest request, String run) {
+    Route routes = concat(
+        pathEnd(() -> request.read(() -> show(request, replyTo -> new ControlProtocol.GetRun(run, replyTo)))),
+        path("events", () -> request.read(() -> events(request, run), "after", "limit", "wait")),
+        path("priority", () -> request.change(Body.JSON, body -> prioritise(request, run, body))));
+    for (OperationKind kind : OperationKind.values()) {
+      routes = routes.orElse(path(kind.toString(), () -> request.change(Body.NONE, _ -> operate(request, run, kind))));
+    }
+    return routes;
+  }
+
+  private CompletionStage<HttpResponse> submit(ApiRequest request, byte[] json) {
     String key = key(request).orElseGet(() -> UUID.randomUUID().toString());
-    SubmitBody body = ApiJson.read(request.body(), SubmitBody.class);
+    SubmitBody body = ApiJson.read(json, SubmitBody.class);
     int priority = Objects.requireNonNullElse(body.priority(), 0);
     int nodes = Objects.requireNonNullElse(body.nodes(), 0);
     Caller caller = request.caller();
-    return files.run(() -> resolved(body, caller))
+    return context.withFiles(() -> resolved(body, caller))
         .thenCompose(
             run -> scheduler.ask(
                 ControlProtocol.Submitted.class,
                 replyTo -> new ControlProtocol.Submit(key, run.directory(), run.settings(), priority, nodes, requester(request), replyTo)))
-        .thenCompose(
-            reply -> files.run(
-                () -> withLocation(reply.created() ? 201 : 200, Routes.RUNS + "/" + reply.run().id(), shown(reply.run(), caller))));
+        .thenApplyAsync(
+            reply -> withLocation(reply.created() ? 201 : 200, "/runs/" + reply.run().id(), shown(reply.run(), caller)), context.files());
   }
 
   /** The submission with the paths that its caller means, if the caller may use that directory and the files of the job. */
@@ -104,8 +127,11 @@ final class RunHandlers {
         run.times(), run.sharing(), run.jobProgress());
   }
 
-  private CompletionStage<HttpResponse> show(ControlProtocol.Run reply, ApiRequest request) {
-    return files.run(() -> ApiJson.response(200, shown(reply.run(), request.caller())));
+  /** Asks the scheduler a question whose answer is a run. */
+  private CompletionStage<HttpResponse> show(
+      ApiRequest request, Function<ActorRef<ControlProtocol.Reply>, ControlProtocol.Request> question) {
+    return scheduler.ask(ControlProtocol.Run.class, question)
+        .thenApplyAsync(reply -> ApiJson.response(200, shown(reply.run(), request.caller())), context.files());
   }
 
   /** Body of a request to move a queued run. */
@@ -117,67 +143,53 @@ final class RunHandlers {
     }
   }
 
-  CompletionStage<HttpResponse> prioritise(ApiRequest request) {
-    int priority = Objects.requireNonNull(ApiJson.read(request.body(), PriorityBody.class).priority());
-    return scheduler
-        .ask(
-            ControlProtocol.Run.class, replyTo -> new ControlProtocol.Prioritise(request.path("id"), priority, requester(request), replyTo))
-        .thenCompose(reply -> show(reply, request));
+  private CompletionStage<HttpResponse> prioritise(ApiRequest request, String run, byte[] json) {
+    int priority = Objects.requireNonNull(ApiJson.read(json, PriorityBody.class).priority());
+    return show(request, replyTo -> new ControlProtocol.Prioritise(run, priority, requester(request), replyTo));
   }
 
-  CompletionStage<HttpResponse> list(ApiRequest request) {
+  private CompletionStage<HttpResponse> list(ApiRequest request) {
     int limit = (int) request.number("limit", DEFAULT_LIMIT, 1, MAX_RUNS);
-    return files.run(() -> Optional.ofNullable(request.query().get("directory")).map(name -> owners.resolve(name, request.caller())))
+    return context.withFiles(() -> request.parameter("directory").map(name -> owners.resolve(name, request.caller())))
         .thenCompose(
             directory -> scheduler
                 .ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(directory.orElse(null), limit, replyTo)))
-        .thenCompose(reply -> files.run(() -> {
+        .thenApplyAsync(reply -> {
           long total = reply.counts().values().stream().mapToLong(Long::longValue).sum();
           List<RunView> runs = reply.runs().stream().map(run -> shown(run, request.caller())).toList();
           return ApiJson.response(200, Map.of("runs", runs, "total", total, "problems", reply.problems(), "last_event", reply.lastEvent()));
-        }));
+        }, context.files());
   }
 
-  CompletionStage<HttpResponse> get(ApiRequest request) {
-    return scheduler.ask(ControlProtocol.Run.class, replyTo -> new ControlProtocol.GetRun(request.path("id"), replyTo))
-        .thenCompose(reply -> show(reply, request));
-  }
-
-  CompletionStage<HttpResponse> events(ApiRequest request) {
+  private CompletionStage<HttpResponse> events(ApiRequest request, String run) {
     long after = request.number("after", 0, 0, Long.MAX_VALUE);
     int limit = (int) request.number("limit", MAX_LIMIT, 1, MAX_LIMIT);
     Duration wait = Duration.ofSeconds(request.number("wait", 0, 0, Limits.LONGEST_WAIT.toSeconds()));
-    String run = request.path("id");
-    return readable.await(run, request.caller(), () -> scheduler.events(run, after, limit, wait))
+    return context.await(run, request.caller(), () -> scheduler.events(run, after, limit, wait))
         .thenApply(events -> ApiJson.response(200, Map.of("events", events)));
   }
 
-  CompletionStage<HttpResponse> operate(OperationKind kind, ApiRequest request) {
+  private CompletionStage<HttpResponse> operate(ApiRequest request, String run, OperationKind kind) {
     String key = key(request).orElse(null);
     return scheduler
-        .ask(
-            ControlProtocol.OperationIs.class,
-            replyTo -> new ControlProtocol.Operate(request.path("id"), kind, key, requester(request), replyTo))
-        .thenApply(reply -> {
-          OperationView operation = reply.operation();
-          return withLocation(202, Routes.OPERATIONS + "/" + operation.id(), operation);
-        });
+        .ask(ControlProtocol.OperationIs.class, replyTo -> new ControlProtocol.Operate(run, kind, key, requester(request), replyTo))
+        .thenApply(reply -> withLocation(202, "/operations/" + reply.operation().id(), reply.operation()));
   }
 
-  CompletionStage<HttpResponse> operation(ApiRequest request) {
-    return scheduler.ask(ControlProtocol.OperationIs.class, replyTo -> new ControlProtocol.GetOperation(request.path("id"), replyTo))
+  private CompletionStage<HttpResponse> operation(String id) {
+    return scheduler.ask(ControlProtocol.OperationIs.class, replyTo -> new ControlProtocol.GetOperation(id, replyTo))
         .thenApply(reply -> ApiJson.response(200, reply.operation()));
   }
 
-  CompletionStage<HttpResponse> nodes(ApiRequest request) {
+  private CompletionStage<HttpResponse> nodes() {
     return scheduler.ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new)
         .thenApply(reply -> ApiJson.response(200, Map.of("nodes", reply.nodes(), "problems", reply.problems())));
   }
 
-  CompletionStage<HttpResponse> drain(ApiRequest request) {
+  private CompletionStage<HttpResponse> drain(ApiRequest request, String node) {
     request.requireControlOfAll("drain nodes");
-    return scheduler.ask(ControlProtocol.Draining.class, replyTo -> new ControlProtocol.Drain(request.path("name"), replyTo))
-        .thenApply(reply -> withLocation(202, Routes.NODES, Map.of("node", reply.node(), "status", "draining")));
+    return scheduler.ask(ControlProtocol.Draining.class, replyTo -> new ControlProtocol.Drain(node, replyTo))
+        .thenApply(reply -> withLocation(202, "/nodes", Map.of("node", reply.node(), "status", "draining")));
   }
 
   private static Requester requester(ApiRequest request) {
@@ -193,6 +205,6 @@ final class RunHandlers {
   }
 
   private static HttpResponse withLocation(int status, String location, Object value) {
-    return ApiJson.response(status, value).addHeader(RawHeader.create("Location", location));
+    return ApiJson.response(status, value).addHeader(RawHeader.create("Location", Routes.BASE + location));
   }
 }

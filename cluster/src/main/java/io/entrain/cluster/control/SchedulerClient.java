@@ -48,6 +48,7 @@ final class SchedulerClient {
     Reply silence =
         new ControlProtocol.Refused(
             ControlProtocol.Reason.UNAVAILABLE, "the scheduler of runs did not answer within " + timeout.toSeconds() + " s");
+    // AskPattern reuses the names of its receivers after a restart of this node, so one could get the reply to an earlier request.
     Behavior<Reply> receiver = Behaviors.setup(context -> {
       context.setReceiveTimeout(timeout.plus(waiting), silence);
       return Behaviors.receiveMessage(reply -> {

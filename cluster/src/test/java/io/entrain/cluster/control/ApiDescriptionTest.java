@@ -7,8 +7,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
-import io.entrain.cluster.control.Route.Access;
-import io.entrain.cluster.control.Route.Body;
 import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.OperationView;
@@ -30,14 +28,10 @@ import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -46,10 +40,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares {@code openapi.json} with the routes of the server and with the records that it sends and receives. */
+/** Compares {@code openapi.json} with the records that the server sends and receives. */
 class ApiDescriptionTest {
   private static final JsonNode DESCRIPTION = description();
-  private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
 
   private static JsonNode description() {
     try (InputStream resource = Routes.class.getResourceAsStream("openapi.json")) {
@@ -57,70 +50,6 @@ class ApiDescriptionTest {
     } catch (IOException e) {
       throw new ExceptionInInitializerError(e);
     }
-  }
-
-  /** All routes. Their handlers have no scheduler and cannot be called. */
-  private static List<Route> routes() {
-    MetricsPage metrics = new MetricsPage(null, new NodeInTest(() -> false), Path.of(""));
-    metrics.close();
-    return Routes.all(
-        new Authentication(null, null, true), new RunHandlers(null, null, Runnable::run), new TransferHandlers(null, null, Runnable::run),
-        new DirectoryHandlers(null, null, Runnable::run),
-        new EventStreams(null, null, null),
-        new ResultsPage(null, null, "", Runnable::run), metrics, new NodeInTest(() -> false));
-  }
-
-  private static JsonNode operation(Route route) {
-    return DESCRIPTION.path("paths").path(route.template()).path(route.method().value().toLowerCase(Locale.ROOT));
-  }
-
-  @Test
-  void shouldDescribeExactlyTheRoutesOfTheServer() {
-    Set<String> described = new TreeSet<>();
-    DESCRIPTION.path("paths").properties().forEach(
-        path -> path.getValue().fieldNames().forEachRemaining(
-            method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey())));
-    assertThat(routes()).extracting(route -> route.method().value() + " " + route.template())
-        .containsExactlyInAnyOrderElementsOf(described);
-  }
-
-  @ParameterizedTest
-  @MethodSource("routes")
-  void shouldDescribeTheParametersOfEachRoute(Route route) {
-    JsonNode parameters = operation(route).path("parameters");
-    assertThat(names(parameters, "query")).isEqualTo(new TreeSet<>(route.query()));
-    Set<String> inPath = new TreeSet<>();
-    Matcher parameter = PATH_PARAMETER.matcher(route.template());
-    while (parameter.find()) {
-      inPath.add(parameter.group(1));
-    }
-    assertThat(names(parameters, "path")).isEqualTo(inPath);
-  }
-
-  private static Set<String> names(JsonNode parameters, String place) {
-    Set<String> names = new TreeSet<>();
-    parameters.forEach(parameter -> {
-      if (parameter.path("in").asText().equals(place)) {
-        names.add(parameter.path("name").asText());
-      }
-    });
-    return names;
-  }
-
-  @ParameterizedTest
-  @MethodSource("routes")
-  void shouldDescribeBodyAndAuthenticationOfEachRoute(Route route) {
-    JsonNode operation = operation(route);
-    assertThat(operation.has("requestBody")).as("has a body").isEqualTo(route.body() != Body.NONE);
-    boolean open = operation.has("security") && operation.path("security").isEmpty();
-    assertThat(open).as("needs no token").isEqualTo(route.access() == Access.ANYBODY);
-  }
-
-  /** The server reads the body of every request, also where there should be none. */
-  @ParameterizedTest
-  @MethodSource("routes")
-  void shouldDescribeTheAnswerToALargeBodyForEachRoute(Route route) {
-    assertThat(operation(route).path("responses").fieldNames()).toIterable().contains("400", "413");
   }
 
   static Stream<Arguments> records() {

@@ -1,5 +1,7 @@
 package io.entrain.cluster.control;
 
+import static akka.http.javadsl.server.Directives.concat;
+import static akka.http.javadsl.server.Directives.path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -9,10 +11,12 @@ import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.RequestEntity;
 import akka.http.javadsl.model.headers.RawHeader;
+import akka.http.javadsl.server.Route;
+import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
+import io.entrain.cluster.control.ApiRequest.Body;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
-import io.entrain.cluster.control.Route.Body;
 import io.entrain.cluster.security.AccessList;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
@@ -41,27 +45,29 @@ class RequestFilterTest {
   private final List<String> handled = new ArrayList<>();
   private final List<String> audit = new ArrayList<>();
   private final Sessions sessions = new Sessions(() -> 0);
-  private final RequestFilter filter = filter(AccessList.beside(Path.of("no-people", "token"), token));
+  private final Route server = server(AccessList.beside(Path.of("no-people", "token"), token));
 
   @AfterAll
   static void shutDown() {
     KIT.shutdownTestKit();
   }
 
-  private RequestFilter filter(AccessList access) {
-    List<Route> routes =
-        List.of(
-            Route.get("/read", this::handle),
-            Route.get("/broken", _ -> CompletableFuture.failedStage(new IllegalStateException("secret"))),
-            Route.post("/change", Body.NONE, this::handle),
-            Route.post("/submit", Body.JSON, this::handle),
-            Route.open("/health", this::handle));
+  private Route guarded(ApiRequest request) {
+    return concat(
+        path("read", () -> request.read(() -> handle(request), "limit")),
+        path("broken", () -> request.read(() -> CompletableFuture.failedStage(new IllegalStateException("secret")))),
+        path("change", () -> request.change(Body.NONE, _ -> handle(request))),
+        path("submit", () -> request.change(Body.JSON, _ -> handle(request))));
+  }
+
+  private Route server(AccessList access) {
     Duration second = Duration.ofSeconds(1);
     Limits limits = new Limits(second, second, second, second, second, MAX_BODY, 1, 1);
     Authentication authentication = new Authentication(access, sessions, false);
     ApiServerSetup setup =
         new ApiServerSetup("127.0.0.1", 0, access, new HostCheck("hosts", List.of()), Optional.empty(), ROOTS, limits);
-    return new RequestFilter(KIT.system(), routes, setup, authentication, new AuditLog(audit::add, () -> 0));
+    return new RequestFilter(KIT.system(), setup, authentication, new AuditLog(audit::add, () -> 0))
+        .around(request -> path("health", () -> request.read(() -> handle(request))), this::guarded);
   }
 
   private CompletionStage<HttpResponse> handle(ApiRequest request) {
@@ -78,7 +84,11 @@ class RequestFilterTest {
   }
 
   private HttpResponse send(HttpRequest request) {
-    return filter.handle(request).toCompletableFuture().join();
+    return send(server, request);
+  }
+
+  private static HttpResponse send(Route route, HttpRequest request) {
+    return Source.single(request).mapAsync(1, route.handler(KIT.system())).runWith(Sink.head(), KIT.system()).toCompletableFuture().join();
   }
 
   private static boolean closes(HttpResponse response) {
@@ -173,6 +183,27 @@ class RequestFilterTest {
   }
 
   @Test
+  void shouldRefuseABodyThatDoesNotArriveInTime() {
+    RequestEntity entity = HttpEntities.create(ContentTypes.APPLICATION_JSON, Source.never());
+    HttpResponse response = send(authenticated(HttpRequest.POST("/submit").withEntity((RequestEntity) entity.withSizeLimit(MAX_BODY))));
+    assertThat(response.status().intValue()).isEqualTo(408);
+    assertThat(closes(response)).isTrue();
+  }
+
+  @Test
+  void shouldRefuseUnknownAndRepeatedParameters() {
+    assertThat(text(send(authenticated(HttpRequest.GET("/read?limt=1"))))).contains("limt: unknown parameter; known parameters are limit");
+    assertThat(text(send(authenticated(HttpRequest.GET("/read?limit=1&limit=1"))))).contains("limit: must be given only once");
+    assertThat(handled).isEmpty();
+  }
+
+  @Test
+  void shouldLogAChangeThatFails() {
+    send(authenticated(HttpRequest.POST("/change").withEntity("x")));
+    assertThat(audit).containsExactly("unknown POST /change: 400");
+  }
+
+  @Test
   void shouldNotRevealTheCauseOfAnInternalError() {
     HttpResponse response = send(authenticated(HttpRequest.GET("/broken")));
     assertThat(response.status().intValue()).isEqualTo(500);
@@ -194,7 +225,7 @@ class RequestFilterTest {
     HttpRequest request =
         HttpRequest.POST("/change").addHeader(RawHeader.create("Host", "localhost")).addHeader(authorization("Bearer " + reading.reveal()));
 
-    filter(AccessList.beside(folder.resolve("token"), token)).handle(request).toCompletableFuture().join();
+    send(server(AccessList.beside(folder.resolve("token"), token)), request);
 
     assertThat(audit).containsExactly("unknown anna POST /change: refused with 403");
   }

@@ -2,72 +2,150 @@ package io.entrain.cluster.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import akka.stream.KillSwitches;
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
-import io.entrain.cluster.control.Route.Access;
+import io.entrain.cluster.run.operation.OperationKind;
+import io.entrain.cluster.security.AccessList;
+import io.entrain.cluster.security.AccessList.Level;
+import io.entrain.cluster.security.AccessToken;
+import io.entrain.cluster.security.ConfinedRoots;
+import io.entrain.cluster.security.HostCheck;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** Compares the answers of a server with {@code openapi.json}. Its node has not joined a cluster, so no request has an effect. */
 class RoutesTest {
-  private static final LocalNodeStatus NODE = new NodeInTest(() -> true);
+  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final HttpClient CLIENT = HttpClient.newHttpClient();
+  private static final AccessToken CLUSTER = AccessToken.random();
+  private static final AccessToken READER = AccessToken.random();
+  private static int port;
 
-  /** For example {@code GET /api/v1/runs [directory, limit] TOKEN}. */
-  private static String describe(String method, String path, Iterable<String> query, Access access) {
-    TreeSet<String> sorted = new TreeSet<>();
-    query.forEach(sorted::add);
-    return method.toUpperCase(Locale.ROOT) + " " + path + " " + sorted + " " + access;
-  }
-
-  private static List<String> routes() {
-    SchedulerClient scheduler = new SchedulerClient(null, null, NODE, Duration.ZERO);
-    EventStreams streams = new EventStreams(new ReadableRuns(scheduler, null, null), Limits.DEFAULT, KillSwitches.shared("test"));
-    try (MetricsPage metrics = new MetricsPage(scheduler, NODE, Path.of(""))) {
-      return Routes
-          .all(
-              new Authentication(null, null, true), new RunHandlers(scheduler, null, Runnable::run),
-              new TransferHandlers(scheduler, null, Runnable::run), new DirectoryHandlers(scheduler, null, Runnable::run),
-              streams,
-              new ResultsPage(scheduler, null, "", Runnable::run), metrics, NODE)
-          .stream()
-          .map(route -> describe(route.method().value(), route.template(), route.query(), route.access()))
-          .toList();
-    }
-  }
-
-  private static List<String> documentedRoutes() throws IOException {
-    JsonNode document;
-    try (InputStream file = Routes.class.getResourceAsStream("openapi.json")) {
-      document = new ObjectMapper().readTree(file);
-    }
-    List<String> routes = new ArrayList<>();
-    document.get("paths").properties().forEach(path -> path.getValue().properties().forEach(operation -> {
-      List<String> query = new ArrayList<>();
-      for (JsonNode parameter : operation.getValue().path("parameters")) {
-        if (parameter.path("in").asText().equals("query")) {
-          query.add(parameter.get("name").asText());
+  private record Operation(String method, String template, JsonNode description) {
+    Set<String> parameters(String place) {
+      Set<String> names = new TreeSet<>();
+      for (JsonNode parameter : description.path("parameters")) {
+        if (parameter.path("in").asText().equals(place)) {
+          names.add(parameter.path("name").asText());
         }
       }
-      boolean changes = operation.getKey().equals("post") && operation.getValue().path("responses").has("403");
-      boolean open = operation.getValue().has("security") && operation.getValue().get("security").isEmpty();
-      routes.add(
-          describe(
-              operation.getKey(), path.getKey(), query,
-              open ? Access.ANYBODY : changes ? Access.COMMAND : Access.READ));
-    }));
-    return routes;
+      return names;
+    }
+
+    HttpResponse<String> send(String query, String body, @Nullable AccessToken token) {
+      HttpRequest.Builder request =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + template.replaceAll("\\{\\w+}", "0") + query))
+              .method(method, HttpRequest.BodyPublishers.ofString(body)).header("Content-Type", "application/json");
+      if (token != null) {
+        request.header("Authorization", "Bearer " + token.reveal());
+      }
+      return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+    }
+
+    @Override
+    public String toString() {
+      return method + " " + template;
+    }
   }
 
+  @BeforeAll
+  static void open(@TempDir Path folder) {
+    AccessList.admitTo(folder.resolve("people"), "reader", Level.READ, READER);
+    ApiServerSetup setup = new ApiServerSetup(
+        "127.0.0.1", 0, AccessList.in(folder.resolve("people"), CLUSTER), new HostCheck("host", List.of()), Optional.empty(),
+        ConfinedRoots.of("root", List.of(folder)), Limits.DEFAULT);
+    port = ApiServer.open(KIT.system(), KIT.system().ignoreRef(), new NodeInTest(() -> false), setup).toCompletableFuture().join().address()
+        .getPort();
+  }
+
+  @AfterAll
+  static void shutDown() {
+    CLIENT.close();
+    KIT.shutdownTestKit();
+  }
+
+  static List<Operation> operations() throws IOException {
+    List<Operation> operations = new ArrayList<>();
+    try (InputStream file = Routes.class.getResourceAsStream("openapi.json")) {
+      new ObjectMapper().readTree(file).get("paths").forEachEntry(
+          (path, methods) -> methods
+              .forEachEntry((method, description) -> operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, description))));
+    }
+    return operations;
+  }
+
+  @ParameterizedTest
+  @MethodSource("operations")
+  void shouldHaveTheDescribedMethods(Operation operation) throws IOException {
+    HttpResponse<String> response = new Operation("DELETE", operation.template, operation.description).send("", "", CLUSTER);
+    assertThat(response.headers().firstValue("Allow").orElseThrow().split(", ")).containsExactlyInAnyOrderElementsOf(
+        operations().stream().filter(other -> other.template.equals(operation.template)).map(Operation::method).toList());
+  }
+
+  @ParameterizedTest
+  @MethodSource("operations")
+  void shouldHaveTheDescribedParameters(Operation operation) {
+    Set<String> query = operation.parameters("query");
+    assertThat(operation.send("?mistyped=1", "", CLUSTER).body())
+        .contains((query.isEmpty() ? "this path has no parameters" : "known parameters are " + String.join(", ", query)) + "\"");
+    assertThat(Pattern.compile("\\{(\\w+)}").matcher(operation.template).results().map(name -> name.group(1)))
+        .containsExactlyInAnyOrderElementsOf(operation.parameters("path"));
+  }
+
+  /** The unknown parameter is refused after these checks, so that no stream begins. */
+  @ParameterizedTest
+  @MethodSource("operations")
+  void shouldNeedTheDescribedToken(Operation operation) {
+    JsonNode description = operation.description;
+    boolean open = description.has("security") && description.get("security").isEmpty();
+    boolean changes = !open && operation.method.equals("POST") && description.path("responses").has("403");
+    assertThat(operation.send("?mistyped=1", "", null).statusCode()).isEqualTo(open ? 400 : 401);
+    assertThat(operation.send("?mistyped=1", "", READER).statusCode()).isEqualTo(changes ? 403 : 400);
+  }
+
+  /** The server reads the body of every request, also where there should be none. */
+  @ParameterizedTest
+  @MethodSource("operations")
+  void shouldTakeABodyOnlyWhereOneIsDescribed(Operation operation) {
+    assertThat(operation.send("", "{}", CLUSTER).body().contains("must have none")).isEqualTo(!operation.description.has("requestBody"));
+    assertThat(operation.description.path("responses").fieldNames()).toIterable().contains("400", "413");
+  }
+
+  /** Directives cannot be listed, so their segments are taken from the sources. */
   @Test
-  void shouldAllBeInTheDescriptionOfTheApi() throws IOException {
-    assertThat(documentedRoutes()).containsExactlyInAnyOrderElementsOf(routes());
+  void shouldHaveNoPathThatIsNotDescribed() throws IOException {
+    List<String> described = operations().stream().flatMap(operation -> Stream.of(operation.template.split("/"))).toList();
+    Pattern literal = Pattern.compile("\\b(?:path|pathPrefix|segment|slash|separateOnSlashes)\\(\\s*\"([^\"]+)\"");
+    List<String> served = new ArrayList<>();
+    try (Stream<Path> sources = Files.list(Path.of("src/main/java/io/entrain/cluster/control"))) {
+      for (Path source : sources.toList()) {
+        literal.matcher(Files.readString(source)).results().forEach(found -> served.addAll(List.of(found.group(1).split("/"))));
+      }
+    }
+    Stream.of(OperationKind.values()).forEach(kind -> served.add(kind.toString()));
+    assertThat(served).contains("uploads", "live").isSubsetOf(described);
   }
 }
