@@ -24,6 +24,7 @@ import io.entrain.config.ConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,7 +50,8 @@ public final class Json {
   private static final ObjectMapper EXACT_MAPPER = JsonMapper.builder()
       .addModule(
           new SimpleModule().addSerializer(Path.class, new PathSerializer())
-              .addSerializer(Duration.class, ToStringSerializer.instance)
+              .addSerializer(Duration.class, ToStringSerializer.instance).addSerializer(Instant.class, ToStringSerializer.instance)
+              .addDeserializer(Instant.class, new TextParser<>(Instant::parse))
               .addDeserializer(Path.class, new TextParser<>(Path::of)).addDeserializer(Duration.class, new TextParser<>(Duration::parse)))
       .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
       .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -57,7 +59,7 @@ public final class Json {
 
   private Json() {}
 
-  /** A record as one line for another process of Entrain. Unlike {@link #of}, this keeps NaN and infinite numbers, as texts. */
+  /** A record as one line for a log or another process of Entrain. Unlike {@link #of}, this keeps NaN and infinite numbers, as texts. */
   public static String exactText(Object value) {
     return EXACT_MAPPER.valueToTree(value).toString();
   }

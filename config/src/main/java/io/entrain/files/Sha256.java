@@ -34,7 +34,11 @@ public final class Sha256 {
 
   /** The 32 bytes of the digest of a text in UTF-8. */
   public static byte[] of(String text) {
-    return sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+    return of(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public static byte[] of(byte[] bytes) {
+    return sha256().digest(bytes);
   }
 
   /** The first 64 bits of the digest of a text in UTF-8, as 16 hexadecimal digits. */

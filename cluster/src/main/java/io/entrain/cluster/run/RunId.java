@@ -1,5 +1,7 @@
 package io.entrain.cluster.run;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import java.time.Instant;
@@ -10,13 +12,14 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** Id of a run. Safe in file names and URLs. */
-public record RunId(String value) {
+public record RunId(@JsonValue String value) {
   private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
   /**
    * @throws ConfigException if the id has another form
    */
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public RunId {
     if (!FORM.matcher(value).matches()) {
       throw new ConfigException(

@@ -1,13 +1,8 @@
 package io.entrain.cluster.scheduling;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.run.Cause;
+import io.entrain.files.Json;
 import io.entrain.files.LineReader;
 import io.entrain.files.TextFile;
 import io.entrain.training.LoopView;
@@ -57,12 +52,6 @@ final class EventLog {
   private static final int END_BYTES = 64 << 10;
   /** A binary search ends when so much of the file is left. */
   private static final int SEARCHED_BYTES = 8 << 10;
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .addModule(new JavaTimeModule())
-          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .build();
 
   private final Deque<RunEvent> recent = new ArrayDeque<>();
   private int recentSize;
@@ -230,8 +219,8 @@ final class EventLog {
 
   private static Stream<RunEvent> parse(String line) {
     try {
-      return Stream.of(JSON.readValue(line, RunEvent.class));
-    } catch (JsonProcessingException _) {
+      return Stream.of(Json.readExact(line, RunEvent.class));
+    } catch (IllegalArgumentException _) {
       return Stream.empty();
     }
   }
@@ -243,7 +232,7 @@ final class EventLog {
             ? new OpenOption[] {StandardOpenOption.APPEND}
             : new OpenOption[] {StandardOpenOption.CREATE, StandardOpenOption.APPEND};
     try {
-      Files.writeString(file, JSON.writeValueAsString(event) + "\n", options);
+      Files.writeString(file, Json.exactText(event) + "\n", options);
     } catch (NoSuchFileException e) {
       LOG.debug("an event of run {} is not in {}", event.run(), file, e);
     } catch (IOException e) {

@@ -1,13 +1,12 @@
 package io.entrain.cluster.transfer;
 
 import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** The parts in which files travel. */
@@ -35,11 +34,7 @@ public final class Parts {
 
   /** SHA-256, as 64 hexadecimal digits. */
   public static String checksum(byte[] part) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(part));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(Sha256.of(part));
   }
 
   /**

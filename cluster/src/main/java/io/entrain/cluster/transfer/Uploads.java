@@ -1,6 +1,5 @@
 package io.entrain.cluster.transfer;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.PrivateFile;
 import io.entrain.cluster.transfer.TransferException.Reason;
@@ -44,7 +43,6 @@ public final class Uploads {
   static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ID = Pattern.compile("[0-9a-f]{64}");
   private static final String STAGING = ".entrain/uploads";
   /** In the folder of an upload: its description, the future directory, and an empty file for each part that has arrived. */
@@ -220,7 +218,7 @@ public final class Uploads {
     }
     Path folder = roots.resolve(STAGING).resolve(id);
     try {
-      List<Upload.Part> parts = Json.read(JSON.readTree(Files.readString(folder.resolve(DESCRIPTION))), Upload.class).parts();
+      List<Upload.Part> parts = Json.readExact(Files.readString(folder.resolve(DESCRIPTION)), Upload.class).parts();
       if (number >= parts.size()) {
         throw new ConfigException("part = " + number + ": must be less than " + parts.size());
       }

@@ -1,29 +1,21 @@
 package io.entrain.cluster.run.store;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.operation.Operation;
-import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
+import io.entrain.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,45 +25,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class OperationFile {
   private static final Logger LOG = LoggerFactory.getLogger(OperationFile.class);
-  private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .addModule(new JavaTimeModule())
-          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-          .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .build();
 
   private final Path file;
 
   /** @param root root directory; must exist */
   public OperationFile(Path root) {
     file = root.toAbsolutePath().resolve(".entrain").resolve("operations.jsonl");
-  }
-
-  /** An operation as a line of the file. */
-  private record Line(
-      String id,
-      OperationKind kind,
-      String run,
-      Operation.State state,
-      String detail,
-      Instant began,
-      @Nullable Instant ended,
-      @Nullable String key) {
-    static Line of(Operation operation) {
-      return new Line(
-          operation.id(),
-          operation.kind(),
-          operation.run().value(),
-          operation.state(),
-          operation.detail(),
-          operation.began(),
-          operation.ended(),
-          operation.key());
-    }
-
-    Operation operation() {
-      return new Operation(id, kind, new RunId(run), state, detail, began, ended, key);
-    }
   }
 
   /** Reads the last {@code limit} operations, the oldest first, and removes the others from the file. Damaged lines are ignored. */
@@ -107,18 +66,15 @@ public final class OperationFile {
 
   private static void read(String line, SequencedMap<String, Operation> found) {
     try {
-      Operation operation = JSON.readValue(line, Line.class).operation();
+      Operation operation = Json.readExact(line, Operation.class);
+      Objects.requireNonNull(operation.run());
       found.put(operation.id(), operation);
-    } catch (JsonProcessingException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.debug("a damaged line in the file of operations is ignored", e);
     }
   }
 
   private static String text(Operation operation) {
-    try {
-      return JSON.writeValueAsString(Line.of(operation)) + "\n";
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot be written as JSON: " + operation, e);
-    }
+    return Json.exactText(operation) + "\n";
   }
 }

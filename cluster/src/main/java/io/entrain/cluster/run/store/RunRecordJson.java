@@ -26,7 +26,7 @@ final class RunRecordJson {
     node.put("recoveries", record.recoveries().total());
     node.put("recoveries_without_progress", record.recoveries().withoutProgress());
     putTimes(node, record.times());
-    putOptions(node, record.options());
+    node.setAll(record.options().toJson());
   }
 
   static RunRecord get(JsonFields fields) {
@@ -65,13 +65,7 @@ final class RunRecordJson {
         fields.instant("submitted"), fields.instantOrNull("started"), fields.instant("changed"), fields.instantOrNull("ended"));
   }
 
-  /** Adds the options of a run only. */
-  static void putOptions(ObjectNode node, RunOptions options) {
-    node.setAll(options.toJson());
-  }
-
-  /** Reads the options of a run only. */
-  static RunOptions options(JsonFields fields) {
+  private static RunOptions options(JsonFields fields) {
     try {
       return RunOptions.ofJson(fields.node().deepCopy());
     } catch (JsonProcessingException e) {
