@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessList {
   private static final String FILE = "people";
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
   private static final Pattern LINE = Pattern.compile("(\\S+) (read|own|command) ([0-9a-f]{64})");
 
   private final AccessToken token;
@@ -138,7 +137,7 @@ public final class AccessList {
    * @throws ConfigException if it has another form
    */
   public static void requireName(String name) {
-    if (!NAME.matcher(name).matches()) {
+    if (!Addresses.SAFE_NAME.matcher(name).matches()) {
       throw new ConfigException("name = " + SafeText.printable(name) + ": must have 1 to 64 letters, digits, '.', '_' or '-'");
     }
   }

@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 public final class Addresses {
   private static final int LAST_PORT = 65535;
   private static final Pattern HOST_AND_PORT = Pattern.compile("(?<host>\\[[^\\[\\]]*\\]|[^\\[\\]:]*):(?<port>[0-9]{1,5})");
-  private static final Pattern NODE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+  /** The names of nodes and of people. */
+  static final Pattern SAFE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
   private static final List<String> SCHEMES = List.of("http", "https");
 
   private static final Pattern FOUR_NUMBERS = Pattern.compile("(?:0|[1-9][0-9]{0,2})(?:\\.(?:0|[1-9][0-9]{0,2})){3}");
@@ -85,7 +86,7 @@ public final class Addresses {
 
   /** Checks a node name, which must be usable in messages, tables and URL paths. */
   public static String nodeName(String source, String text) {
-    if (!NODE.matcher(text).matches()) {
+    if (!SAFE_NAME.matcher(text).matches()) {
       throw refuse(source, text, "must be 1 to 64 letters, digits, '.', '_' and '-', and begin with a letter or digit");
     }
     return text;
@@ -126,7 +127,7 @@ public final class Addresses {
     return text.length() <= MAX_LENGTH && NAME.matcher(text).matches() && !ENDS_WITH_NUMBER.matcher(text).matches();
   }
 
-  private static boolean isPort(int port) {
+  static boolean isPort(int port) {
     return port >= 1 && port <= LAST_PORT;
   }
 

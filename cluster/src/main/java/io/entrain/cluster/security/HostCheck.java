@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostCheck {
   private static final Pattern HEADER = Pattern.compile("(?:\\[(?<six>[^\\[\\]]+)\\]|(?<host>[^\\[\\]:]+))(?::(?<port>[0-9]{1,5}))?");
-  private static final int LAST_PORT = 65535;
 
   private final Set<String> names = new HashSet<>();
 
@@ -58,7 +57,7 @@ public final class HostCheck {
       return false;
     }
     Matcher parts = HEADER.matcher(header);
-    if (!parts.matches() || !isPort(parts.group("port"))) {
+    if (!parts.matches() || (parts.group("port") != null && !Addresses.isPort(Integer.parseInt(parts.group("port"))))) {
       return false;
     }
     String six = parts.group("six");
@@ -67,9 +66,5 @@ public final class HostCheck {
     }
     String host = parts.group("host");
     return names.contains(host.toLowerCase(Locale.ROOT)) || Addresses.address(host).isPresent();
-  }
-
-  private static boolean isPort(@Nullable String digits) {
-    return digits == null || (Integer.parseInt(digits) >= 1 && Integer.parseInt(digits) <= LAST_PORT);
   }
 }

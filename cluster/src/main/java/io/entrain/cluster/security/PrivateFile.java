@@ -72,13 +72,9 @@ public final class PrivateFile {
    */
   static boolean create(Path file, byte[] content) {
     try {
-      return ExclusiveFile.create(file, content, FileProtection.of(file).privateFile());
-    } catch (IOException e) {
-      throw new ConfigException(file + ": cannot be written: " + IoFailures.reason(e), e);
+      return protect(file, "written", protection -> ExclusiveFile.create(file, content, protection.privateFile()));
     } catch (DataFileException e) {
       throw new ConfigException(String.valueOf(e.getMessage()), e);
-    } catch (UnsupportedOperationException e) {
-      throw noPermissions(file, e);
     }
   }
 
@@ -103,29 +99,17 @@ public final class PrivateFile {
    * @throws ConfigException if a folder cannot be created
    */
   public static void createFolders(Path folder) {
-    try {
-      Files.createDirectories(folder, FileProtection.of(folder).privateFolder());
-    } catch (IOException e) {
-      throw new ConfigException(folder + ": cannot be created: " + IoFailures.reason(e), e);
-    } catch (UnsupportedOperationException e) {
-      throw noPermissions(folder, e);
-    }
+    protect(folder, "created", protection -> Files.createDirectories(folder, protection.privateFolder()));
   }
 
   /** Creates a private folder with a new name that begins with a prefix. */
   static Path createTemporaryFolder(Path parent, String prefix) {
-    try {
-      return Files.createTempDirectory(parent, prefix, FileProtection.of(parent).privateFolder());
-    } catch (IOException e) {
-      throw new ConfigException(parent + ": cannot be written: " + IoFailures.reason(e), e);
-    } catch (UnsupportedOperationException e) {
-      throw noPermissions(parent, e);
-    }
+    return protect(parent, "written", protection -> Files.createTempDirectory(parent, prefix, protection.privateFolder()));
   }
 
   /** Returns what identifies the file. Windows has no keys for files, so the time of the last change stands in there. */
   private static Object check(Path file, Rule rule) {
-    try {
+    return protect(file, "read", protection -> {
       BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (found.isSymbolicLink()) {
         throw new ConfigException(file + ": is a symbolic link: must be a regular file, so that it cannot be redirected");
@@ -133,16 +117,23 @@ public final class PrivateFile {
       if (!found.isRegularFile()) {
         throw new ConfigException(file + ": is not a file: must be a regular file");
       }
-      FileProtection.of(file).check(file, rule);
+      protection.check(file, rule);
       return Objects.requireNonNullElse(found.fileKey(), found.lastModifiedTime());
-    } catch (IOException e) {
-      throw new ConfigException(file + ": cannot be read: " + IoFailures.reason(e), e);
-    } catch (UnsupportedOperationException e) {
-      throw noPermissions(file, e);
-    }
+    });
   }
 
-  private static ConfigException noPermissions(Path file, UnsupportedOperationException e) {
-    return new ConfigException(file + ": its file system has no permissions: must be on a file system where files can be private", e);
+  private interface Access<T> {
+    T with(FileProtection protection) throws IOException;
+  }
+
+  /** {@code verb}: what could not be done to the path if the access fails, such as {@code written}. */
+  private static <T> T protect(Path path, String verb, Access<T> access) {
+    try {
+      return access.with(FileProtection.of(path));
+    } catch (IOException e) {
+      throw new ConfigException(path + ": cannot be " + verb + ": " + IoFailures.reason(e), e);
+    } catch (UnsupportedOperationException e) {
+      throw new ConfigException(path + ": its file system has no permissions: must be on a file system where files can be private", e);
+    }
   }
 }
