@@ -105,10 +105,7 @@ final class NetworkFigures {
   }
 
   private static double explained(TestResults results, int neuron) {
-    List<ExplainedVariance> tasks = results.correlations().stream().flatMap(task -> task.explained().stream()).toList();
-    double errors = tasks.stream().mapToDouble(task -> task.errors()[neuron]).sum();
-    double variances = tasks.stream().mapToDouble(task -> task.variances()[neuron]).sum();
-    return variances > 0 ? 1 - errors / variances : Double.NaN;
+    return ExplainedVariance.shareOver(results.correlations().stream().flatMap(task -> task.explained().stream()).toList(), neuron);
   }
 
   private static double correlation(TestResults results, int neuron) {

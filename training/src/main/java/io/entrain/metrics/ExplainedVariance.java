@@ -1,6 +1,7 @@
 package io.entrain.metrics;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -33,6 +34,13 @@ public record ExplainedVariance(double[] errors, double[] variances) {
     double error = IntStream.range(0, errors.length).filter(this::counts).mapToDouble(i -> errors[i]).sum();
     double variance = IntStream.range(0, errors.length).filter(this::counts).mapToDouble(i -> variances[i]).sum();
     return variance > 0 ? 1 - error / variance : Double.NaN;
+  }
+
+  /** The explained share of one response in all conditions in which it counts. A neuron that light silences does not count there. */
+  public static double shareOver(List<ExplainedVariance> conditions, int response) {
+    return new ExplainedVariance(
+        conditions.stream().mapToDouble(each -> each.errors[response]).toArray(),
+        conditions.stream().mapToDouble(each -> each.variances[response]).toArray()).share();
   }
 
   private boolean counts(int response) {

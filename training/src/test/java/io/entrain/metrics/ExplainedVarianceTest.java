@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +51,13 @@ class ExplainedVarianceTest {
     assertThat(measure.lowerQuartile()).isCloseTo(-0.5, within(0.01));
     assertThat(measure.median()).isCloseTo(0, within(0.004));
     assertThat(measure.upperQuartile()).isCloseTo(0.5, within(0.004));
+  }
+
+  @Test
+  void shouldScoreANeuronInTheConditionsInWhichItHasATarget() {
+    ExplainedVariance undisturbed = new ExplainedVariance(new double[] {1, 1}, new double[] {4, 4});
+    ExplainedVariance lit = new ExplainedVariance(new double[] {Double.NaN, 3}, new double[] {Double.NaN, 4});
+    assertThat(ExplainedVariance.shareOver(List.of(undisturbed, lit), 0)).isEqualTo(0.75);
+    assertThat(ExplainedVariance.shareOver(List.of(undisturbed, lit), 1)).isEqualTo(0.5);
   }
 }
