@@ -8,6 +8,7 @@ import io.entrain.simulation.RangeView;
 import io.entrain.simulation.RecordedView;
 import io.entrain.simulation.RollingAverage;
 import io.entrain.simulation.TrialObserver;
+import io.entrain.training.RemoteTrials.Part;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,18 +24,9 @@ final class RecordedTrial implements RecordedView {
   private int first;
   private int end;
 
-  /**
-   * What one partition has recorded.
-   *
-   * @param spikes each as {@code step << 32 | neuron}
-   * @param samples the number of samples in each row of the averages
-   * @param averages of the current, [row][neuron of the partition]
-   */
-  record Part(int firstNeuron, long[] spikes, long[] samples, double[][] averages) {}
-
   /** {@code parts}: those of all partitions, in any order. */
   RecordedTrial(ExperimentConfig config, List<Part> parts) {
-    this(config, parts, parts.stream().flatMapToLong(part -> Arrays.stream(part.spikes)).sorted().toArray());
+    this(config, parts, parts.stream().flatMapToLong(part -> Arrays.stream(part.spikes())).sorted().toArray());
   }
 
   /** A trial for observers that need nothing but its spikes. */
@@ -83,11 +75,11 @@ final class RecordedTrial implements RecordedView {
 
   @Override
   public void replayAverages(RollingAverage.RowListener listener) {
-    long[] samples = parts.getFirst().samples;
+    long[] samples = parts.getFirst().samples();
     double[] values = new double[range.size()];
     for (int row = 0; row < samples.length; row++) {
       for (Part part : parts) {
-        System.arraycopy(part.averages[row], 0, values, part.firstNeuron, part.averages[row].length);
+        System.arraycopy(part.averages()[row], 0, values, part.firstNeuron(), part.averages()[row].length);
       }
       listener.complete(row, (int) samples[row], values);
     }

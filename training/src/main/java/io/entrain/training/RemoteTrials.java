@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Shards in other processes that simulate trials for this one. Orders and results pass through a {@link TrialFolder}. */
+/** Shards in other processes that simulate trials for this one. */
 @FunctionalInterface
 public interface RemoteTrials {
   /** In a data directory, the folder through which other processes get a batch of trials, and return their results. */
@@ -14,17 +14,25 @@ public interface RemoteTrials {
   /**
    * What the shards are asked for.
    *
-   * @param directory the data directory, absolute
-   * @param folder name of the {@link TrialFolder}
    * @param checkpoint null: the network has its initial weights
-   * @param trials the number of trials in the batch
+   * @param cut the condition on the synapses that are cut; empty: none
+   * @param tonicWeights those of the cut
    */
-  record Request(String directory, String folder, @Nullable CheckpointId checkpoint, int trials) {}
+  record Order(@Nullable CheckpointId checkpoint, TrialBatch batch, String cut, double[] tonicWeights) {}
+
+  /**
+   * What one partition has recorded in a trial.
+   *
+   * @param spikes each as {@code step << 32 | neuron}
+   * @param samples the number of samples in each row of the averages
+   * @param averages of the current, [row][neuron of the partition]
+   */
+  record Part(int firstNeuron, long[] spikes, long[] samples, double[][] averages) {}
 
   /**
    * Simulates the trials, and returns when all are recorded.
    *
-   * @param recorded called on this thread for each trial, in order, with the first neuron of each shard that has recorded a part of it
+   * @param recorded called on this thread for each trial, in order, with the parts of all partitions
    */
-  void simulate(Request request, Consumer<List<Integer>> recorded);
+  void simulate(Order order, Consumer<List<Part>> recorded);
 }

@@ -7,7 +7,6 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.NetworkCut;
 import io.entrain.experiment.SynapseCut;
 import io.entrain.metrics.PartSummary;
-import io.entrain.network.NeuronRange;
 import io.entrain.simulation.Backend;
 import io.entrain.simulation.LocalNetworkPart;
 import io.entrain.simulation.NetworkModel;
@@ -16,16 +15,14 @@ import io.entrain.simulation.TrialKind;
 import io.entrain.simulation.TrialObserver;
 import io.entrain.simulation.TrialTime;
 import java.nio.file.Path;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the trials of a {@link RemoteTrials.Request} for the shards of this process, and records them for the process that has asked.
+ * Simulates the trials of a {@link RemoteTrials.Order} for the shards of this process, and records them for the process that has asked.
  */
 public final class ShardTrials {
   private final Experiment experiment;
-  private final TrialFolder folder;
   private final TrialBatch batch;
   private final NetworkCut shards;
   private final LocalNetworkPart network;
@@ -37,34 +34,32 @@ public final class ShardTrials {
    * @param remote spikes of the neurons that other processes simulate; null: there are none
    */
   public ShardTrials(
-      RemoteTrials.Request request, Experiment experiment, Backend backend, NetworkCut shards, @Nullable RemoteSpikes remote) {
+      Path directory, RemoteTrials.Order order, Experiment experiment, Backend backend, NetworkCut shards, @Nullable RemoteSpikes remote) {
     this.experiment = experiment;
     this.shards = shards;
-    Path directory = Path.of(request.directory());
     ExperimentConfig config = experiment.config();
-    folder = new TrialFolder(directory, request.folder());
-    TrialFolder.Order order = folder.readOrder(config);
     batch = order.batch();
     SynapseCut cut = SynapseCut.read(order.cut(), order.tonicWeights(), directory, config).orElse(null);
     NetworkModel model = cut == null ? experiment.model() : cut.applyTo(experiment.model());
     network = LocalNetworkPart.withoutLearning(backend, model, shards.partitions(), remote);
-    if (request.checkpoint() != null) {
+    if (order.checkpoint() != null) {
       CheckpointStore.shared(directory, config.digest())
-          .restore(request.checkpoint(), shards.neurons(), CheckpointContent.WEIGHTS, network.learned());
+          .restore(order.checkpoint(), shards.neurons(), CheckpointContent.WEIGHTS, network.learned());
     }
     if (cut != null) {
       cut.copyWeights(model.plasticSynapses(), network.learned().weights(), network.learned().weights());
     }
   }
 
-  /** Runs one shard through the trial with this index in the batch. Other threads must run all other shards at the same time. */
-  public PartSummary run(int shard, int trial) {
-    Queue<RecordedTrial.Part> parts = new ConcurrentLinkedQueue<>();
-    TrialObserver recorder = range -> new RecordedTrial.Recorder(experiment.config(), range, parts::add);
+  /**
+   * Runs one shard through the trial with this index in the batch. Other threads must run all other shards at the same time.
+   *
+   * @param recorded receives what each partition of the shard has recorded, on any thread
+   */
+  public PartSummary run(int shard, int trial, Consumer<RemoteTrials.Part> recorded) {
+    TrialObserver recorder = range -> new RecordedTrial.Recorder(experiment.config(), range, recorded);
     long spikes = shards.run(network, shard, trial, TrialKind.TEST, batch.inputs(experiment, trial), recorder);
-    NeuronRange range = shards.shards().get(shard);
-    folder.writeParts(trial, range.from(), parts);
-    return new PartSummary(range, spikes, null, 0, 0, null, TrialTime.NONE);
+    return new PartSummary(shards.shards().get(shard), spikes, null, 0, 0, null, TrialTime.NONE);
   }
 
   /** Aborts the running trial and all later ones. May be called from any thread. */

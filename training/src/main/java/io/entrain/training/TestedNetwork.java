@@ -267,16 +267,13 @@ public final class TestedNetwork {
         ? null
         : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId.loop()), _ -> {})
             .getFirst();
-    TrialFolder folder = TrialFolder.create(directory, new TrialFolder.Order(batch, cutText(), tonicWeights()));
     List<T> results = new ArrayList<>();
-    shards.simulate(new RemoteTrials.Request(directory.toString(), folder.name(), checkpoint, batch.trials().size()), recorded -> {
+    shards.simulate(new RemoteTrials.Order(checkpoint, batch, cutText(), tonicWeights()), parts -> {
       int index = results.size();
-      List<RecordedTrial.Part> parts = recorded.stream().flatMap(shard -> folder.takeParts(index, shard).stream()).toList();
       RecordedTrial replayed = new RecordedTrial(experiment.config(), parts);
       results.add(trial.run(index, batch.inputs(experiment, index), measured(meter, batch.trials().get(index), replayed::replay)));
       completed.accept(results.getLast());
     });
-    folder.remove();
     return results;
   }
 }

@@ -13,7 +13,10 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.coupling.CouplingEstimate;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.IoFailures;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.fit.rates.SessionDenoiser;
@@ -26,6 +29,8 @@ import io.entrain.input.TargetCurrents;
 import io.entrain.linalg.RealArray;
 import io.entrain.linalg.SparseMatrix;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -91,6 +96,21 @@ final class TaskCodec {
       return MAPPER.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(value.getClass() + ": cannot be passed to another process", e);
+    }
+  }
+
+  /** The file appears at once or not at all. */
+  static void write(Path file, Object value) {
+    AtomicFile.write(file, channel -> AtomicFile.writeFully(channel, ByteBuffer.wrap(encode(value))));
+  }
+
+  /** Reads a file that another process has written, as soon as this one sees it. */
+  static <T> T await(Path file, Class<T> type) {
+    VisibilityTimeout.SHARED.waitUntil(() -> Files.exists(file));
+    try {
+      return decode(Files.readAllBytes(file), type);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
     }
   }
 

@@ -1,9 +1,7 @@
 package io.entrain.job.task;
 
-import io.entrain.checkpoint.VisibilityTimeout;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
-import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.provenance.Release;
 import java.io.IOException;
@@ -49,14 +47,8 @@ public final class TaskFolder<R> {
 
   /** Opens a folder that another process has created. */
   public static TaskFolder<?> open(Path path) {
-    Path file = path.resolve(DESCRIPTION);
-    VisibilityTimeout.SHARED.waitUntil(() -> Files.exists(file));
-    try {
-      Subtasks<?> tasks = TaskCodec.decode(Files.readAllBytes(file), Subtasks.class);
-      return new TaskFolder<>(path, tasks);
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+    Subtasks<?> tasks = TaskCodec.await(path.resolve(DESCRIPTION), Subtasks.class);
+    return new TaskFolder<>(path, tasks);
   }
 
   public Path path() {
@@ -87,7 +79,7 @@ public final class TaskFolder<R> {
   }
 
   public void store(int task, R result) {
-    write(RESULT + task, TaskCodec.encode(result));
+    TaskCodec.write(path.resolve(RESULT + task), result);
   }
 
   /** Leaves a task to the process that has created the folder. */

@@ -9,6 +9,7 @@ import io.entrain.job.JobTasks;
 import io.entrain.job.OtherNodes;
 import io.entrain.job.SubtaskWorker;
 import io.entrain.job.TrainJob;
+import io.entrain.job.task.TrialFolder;
 import io.entrain.simulation.Backend;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.RemoteTrials;
@@ -21,6 +22,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -128,10 +130,16 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
   public @Nullable RemoteTrials shardsFor(Path directory, boolean fitsDevice) {
     Footprint network = Footprint.of(ConfigLoader.loadOrDrawSeed(directory), directory, false);
     boolean wanted = !order.job().hasTasks() && order.nodes() != 1 && (!fitsDevice || Boolean.getBoolean(SHARDED_TRIALS));
-    return !wanted && fits(network)
-        ? null
-        : (request, recorded) -> callShards(
-            new JobProtocol.Simulate(order.attempt(), request), answer -> recorded.accept(((JobProtocol.TrialRecorded) answer).shards()));
+    return !wanted && fits(network) ? null : (trials, recorded) -> simulate(directory.toAbsolutePath(), trials, recorded);
+  }
+
+  private void simulate(Path directory, RemoteTrials.Order trials, Consumer<List<RemoteTrials.Part>> recorded) {
+    TrialFolder folder = TrialFolder.create(directory, trials);
+    AtomicInteger next = new AtomicInteger();
+    callShards(
+        new JobProtocol.Simulate(order.attempt(), directory.toString(), folder.name(), trials.batch().trials().size()),
+        answer -> recorded.accept(folder.take(next.getAndIncrement(), ((JobProtocol.TrialRecorded) answer).shards())));
+    folder.remove();
   }
 
   /** The networks of a cross-validation or a sweep have the nodes already. */

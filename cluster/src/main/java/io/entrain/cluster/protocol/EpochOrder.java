@@ -1,7 +1,6 @@
 package io.entrain.cluster.protocol;
 
 import io.entrain.checkpoint.CheckpointId;
-import io.entrain.training.RemoteTrials;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param node number of the node that receives this order
  * @param nodes all nodes of the epoch, ascending by number
  * @param restore checkpoint to start from; null: start from the beginning
- * @param trials what an epoch of {@link EpochKind#TRIALS} simulates; null for others
+ * @param trials the name of the folder with the trials that an epoch of {@link EpochKind#TRIALS} simulates; null for others
  */
 public record EpochOrder(
     String run,
@@ -25,7 +24,7 @@ public record EpochOrder(
     int node,
     List<NodeShare> nodes,
     EpochKind kind,
-    @Nullable CheckpointId restore, RemoteTrials.@Nullable Request trials) {
+    @Nullable CheckpointId restore, @Nullable String trials) {
   public EpochOrder {
     nodes = List.copyOf(nodes);
   }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.job.task.TaskKind;
+import io.entrain.job.task.TrialFolder;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.RemoteTrials;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -102,13 +102,8 @@ public final class JobProtocol {
    */
   public record Train(int attempt, String directory, RunOptions options, boolean shown, long bytes) implements ShardCall {}
 
-  /** Simulates trials without learning. */
-  public record Simulate(int attempt, RemoteTrials.Request trials) implements ShardCall {
-    @Override
-    public String directory() {
-      return trials.directory();
-    }
-  }
+  /** Simulates this number of trials without learning. {@code folder}: the name of their {@link TrialFolder}. */
+  public record Simulate(int attempt, String directory, String folder, int trials) implements ShardCall {}
 
   /**
    * Asks for tasks. The call of the first process lets the supervisor start processes on further nodes. Of their calls, only the slots

@@ -14,6 +14,7 @@ import io.entrain.experiment.Experiment;
 import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.experiment.NetworkCut;
 import io.entrain.initialisation.InitialPassRunner;
+import io.entrain.job.task.TrialFolder;
 import io.entrain.parallel.Parallel;
 import io.entrain.plugin.PluginLoader;
 import io.entrain.simulation.Backend;
@@ -97,8 +98,9 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
         order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
         experiment.hasStimulations());
     NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order, experiment.config())));
-    ShardTrials trials = new ShardTrials(Objects.requireNonNull(order.trials()), experiment, backend, cut, links.remote());
-    return new TrialShards(trials, cut.shards().size(), hardware.isGpus(backend), links);
+    TrialFolder folder = new TrialFolder(directory.path(), Objects.requireNonNull(order.trials()));
+    ShardTrials trials = new ShardTrials(directory.path(), folder.order(), experiment, backend, cut, links.remote());
+    return new TrialShards(trials, folder, cut.shards().size(), hardware.isGpus(backend), links);
   }
 
   private record Placed(NetworkTrainer trainer, boolean onGpus) {}

@@ -1,16 +1,23 @@
 package io.entrain.cluster.shard;
 
+import io.entrain.job.task.TrialFolder;
 import io.entrain.metrics.PartSummary;
 import io.entrain.simulation.NetworkPartLostException;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.RemoteTrials;
 import io.entrain.training.ShardTrials;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Shards that simulate trials without learning for a job. Their loops are the trials. */
-record TrialShards(ShardTrials trials, int shards, boolean onGpus, EpochLinks links) implements EpochShards {
+record TrialShards(ShardTrials trials, TrialFolder folder, int shards, boolean onGpus, EpochLinks links) implements EpochShards {
   @Override
   public PartSummary run(int shard, PlannedLoop loop) {
     try {
-      return trials.run(shard, loop.loop());
+      Queue<RemoteTrials.Part> parts = new ConcurrentLinkedQueue<>();
+      PartSummary summary = trials.run(shard, loop.loop(), parts::add);
+      folder.store(loop.loop(), summary.range().from(), parts);
+      return summary;
     } catch (NetworkPartLostException e) {
       throw links.named(e);
     }

@@ -47,7 +47,7 @@ record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint foot
               footprint),
           nodes, observer);
       case JobProtocol.Simulate simulate ->
-          TrialSupervisor.create(new TrialSupervisor.Setup(name, simulate.trials(), digest, footprint), nodes, observer);
+          TrialSupervisor.create(new TrialSupervisor.Setup(name, simulate, digest, footprint), nodes, observer);
     };
     return new ShardWork(supervisor, footprint);
   }

@@ -12,11 +12,11 @@ import io.entrain.cluster.placement.ShardPlacement;
 import io.entrain.cluster.protocol.EpochKind;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunState;
 import io.entrain.training.PlannedLoop;
-import io.entrain.training.RemoteTrials;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -39,7 +39,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
   private boolean redistribute;
 
   /** {@code name}: a name for the links between the nodes, which no other training or batch has. */
-  record Setup(String name, RemoteTrials.Request trials, String parametersDigest, Footprint footprint) {}
+  record Setup(String name, JobProtocol.Simulate trials, String parametersDigest, Footprint footprint) {}
 
   private TrialSupervisor(
       ActorContext<TrainingSupervisor.Command> context, Setup setup, ActorRef<NodeProtocol.Request> nodes,
@@ -93,7 +93,8 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     firstTrialOfEpoch = nextTrial;
     ShardPlacement.Placement placement = ShardPlacement.place(setup.footprint, members.stream().map(Member::facts).toList());
     EpochOrder order = new EpochOrder(
-        setup.name, epochs, setup.trials.directory(), setup.parametersDigest, 0, placement.shares(), EpochKind.TRIALS, null, setup.trials);
+        setup.name, epochs, setup.trials.directory(), setup.parametersDigest, 0, placement.shares(), EpochKind.TRIALS, null,
+        setup.trials.folder());
     epoch = getContext().spawn(EpochActor.create(order, placement.holders(members), epochEvents), "epoch-" + epochs);
     Failure stopped = Failure.loss("the epoch stopped unexpectedly");
     getContext().watchWith(epoch, new TrainingSupervisor.FromEpoch(new EpochActor.EpochFailed(epochs, stopped)));
