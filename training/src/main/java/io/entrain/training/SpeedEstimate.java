@@ -16,8 +16,9 @@ import java.math.MathContext;
  * @param maxThreads the number of threads above which a trial becomes no faster
  * @param latency the time that GPUs need in addition to their share of {@code oneThread}
  * @param latencyAcrossNodes the same if the network is divided among nodes
+ * @param exchanges how often the nodes of a cluster exchange spikes in a trial
  */
-public record SpeedEstimate(double oneThread, int maxThreads, double latency, double latencyAcrossNodes) {
+public record SpeedEstimate(double oneThread, int maxThreads, double latency, double latencyAcrossNodes, int exchanges) {
   /** The number of threads that compute about as fast as a GPU, unless the settings of a node say otherwise. */
   public static final int THREADS_PER_GPU = 50;
 
@@ -28,6 +29,13 @@ public record SpeedEstimate(double oneThread, int maxThreads, double latency, do
 
   /** Seconds for a step of a neuron in the benchmark of whole fits: a LIF cell without static synapses, with noise from a table. */
   private static final double FITTED_NEURON_STEP = 1.2e-9;
+  /** Seconds that each further node adds to an exchange of spikes; the time between two nodes on one machine. */
+  private static final double EXCHANGE_PER_NODE = 25e-6;
+
+  /** For a network whose exchanges of spikes take no time. */
+  public SpeedEstimate(double oneThread, int maxThreads, double latency, double latencyAcrossNodes) {
+    this(oneThread, maxThreads, latency, latencyAcrossNodes, 0);
+  }
 
   public static SpeedEstimate of(NetworkSize network, Backend gpus) {
     TimeConfig time = network.config().time();
@@ -35,7 +43,25 @@ public record SpeedEstimate(double oneThread, int maxThreads, double latency, do
     double learning = network.learns() ? ELEMENT_UPDATE * time.targetRows() * elements : 0;
     return new SpeedEstimate(
         neuronStep(network.config()) * time.steps() * network.neurons() + learning, NetworkTrainer.maxThreads(network.config()),
-        gpus.latencySeconds(network, false), gpus.latencySeconds(network, true));
+        gpus.latencySeconds(network, false), gpus.latencySeconds(network, true), exchanges(time));
+  }
+
+  /** Spikes are exchanged once in every synaptic delay, and before every update of the weights. */
+  static int exchanges(TimeConfig time) {
+    int exchanges = 0;
+    for (int step = 1; step <= time.steps(); step = Math.min(step + time.delaySteps(), time.nextUpdate(step))) {
+      exchanges++;
+    }
+    return exchanges;
+  }
+
+  /** The number of equal nodes, up to {@code maxNodes}, on which a trial is fastest that takes {@code secondsOnOne} on one of them. */
+  public int usefulNodes(double secondsOnOne, int maxNodes) {
+    int nodes = 1;
+    while (nodes < maxNodes && secondsOnOne / nodes - secondsOnOne / (nodes + 1) > EXCHANGE_PER_NODE * exchanges) {
+      nodes++;
+    }
+    return nodes;
   }
 
   private static double neuronStep(ExperimentConfig config) {

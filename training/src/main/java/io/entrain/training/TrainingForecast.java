@@ -2,7 +2,6 @@ package io.entrain.training;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.experiment.Experiment;
@@ -114,12 +113,7 @@ public final class TrainingForecast {
 
   /** How often the nodes of a cluster exchange spikes in a loop: once in every synaptic delay, and before every update of the weights. */
   public int exchanges() {
-    TimeConfig time = config.time();
-    int exchanges = 0;
-    for (int step = 1; step <= time.steps(); step = Math.min(step + time.delaySteps(), time.nextUpdate(step))) {
-      exchanges++;
-    }
-    return exchanges;
+    return SpeedEstimate.exchanges(config.time());
   }
 
   private SynapseTable somePlasticSynapses() {

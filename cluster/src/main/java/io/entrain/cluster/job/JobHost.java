@@ -44,9 +44,9 @@ public final class JobHost {
       ActorRef<Command> self = context.getSelf();
       ActorRef<JobProtocol.Command> commands = context.messageAdapter(
           JobProtocol.Command.class,
-          command -> command instanceof JobProtocol.Stop(String reason) ? new End(reason) : new ToProcess(command));
+          ToProcess::new);
       context.watchWith(order.supervisor(), new SupervisorStopped());
-      JobProcess process = new JobProcess(report -> self.tell(new Reported(report)));
+      JobProcess process = new JobProcess(report -> self.tell(new Reported(report)), jobs.maxSilence());
       Runnable started = () -> self.tell(new Reported(new JobProtocol.Started(order.attempt(), commands)));
       Thread.ofPlatform().daemon().name("entrain-job").start(() -> self.tell(new Reported(jobs.run(order, node, process, started))));
       AtomicBoolean ended = new AtomicBoolean();
@@ -65,7 +65,12 @@ public final class JobHost {
             return Behaviors.same();
           })
           .onMessage(ToProcess.class, message -> {
-            process.send(message.command());
+            if (message.command() instanceof JobProtocol.Stop(String reason, boolean cancelled)) {
+              process.setCancelled(cancelled);
+              self.tell(new End(reason));
+            } else {
+              process.send(message.command());
+            }
             return Behaviors.same();
           })
           .onMessage(Reported.class, reported -> {

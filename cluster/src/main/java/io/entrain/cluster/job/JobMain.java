@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Entry point of a {@link JobProcess}. It ends at once when its standard input does, that is, with its node. On SIGTERM, it saves a
@@ -30,6 +31,7 @@ public final class JobMain {
     PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
     System.setOut(System.err);
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    Thread.ofPlatform().daemon().name("entrain-job-heartbeat").start(() -> beat(out));
     String first = in.readLine();
     if (first == null) {
       return;
@@ -64,6 +66,14 @@ public final class JobMain {
     });
     out.println(Json.exactText(new JobProtocol.Ended(order.attempt(), JobStages.run(order, supervisor), null)));
     Runtime.getRuntime().halt(0);
+  }
+
+  /** Allocates nothing, because a task may fill the heap without ending the process. */
+  private static void beat(PrintStream out) {
+    while (true) {
+      out.write('\n');
+      LockSupport.parkNanos(JobProcess.HEARTBEAT.toNanos());
+    }
   }
 
   /** Lets a signal stop the job as its supervisor would. The JVM then lives until the calling thread halts it. Returns whether one came. */

@@ -21,6 +21,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -28,11 +29,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The child process of a node in which a job runs, so that a job that exhausts its heap or hangs harms nothing else. Messages are
- * lines of JSON on its standard input and output. Thread-safe.
+ * lines of JSON on its standard input and output. It also prints an empty line as a heartbeat, and is killed if it falls silent, which
+ * frees its locks for another process. Thread-safe.
  */
 final class JobProcess {
   private static final Logger LOG = LoggerFactory.getLogger(JobProcess.class);
 
+  /** Time between two heartbeats of the process. */
+  static final Duration HEARTBEAT = Duration.ofSeconds(1);
   /** A process that is killed together with its node must not fail its run, so its end is reported only after this time. */
   private static final Duration NODE_SURVIVAL = Duration.ofSeconds(1);
   /** The exit code of a process that SIGKILL has ended, and those of other signals with which a machine or a batch system ends it. */
@@ -41,12 +45,27 @@ final class JobProcess {
 
   private final Consumer<JobProtocol.Report> reports;
   private final BlockingQueue<Object> input = new LinkedBlockingQueue<>();
+  private final Duration maxSilence;
+  /** The heartbeats that were missed in a row. They are counted, because the clock also runs while the whole machine is suspended. */
+  private final AtomicInteger missedHeartbeats = new AtomicInteger();
+  private volatile boolean hung;
   private volatile boolean stopped;
+  private volatile boolean cancelled;
   private final CompletableFuture<Void> overdue = new CompletableFuture<>();
 
   /** {@code reports}: receives all but the last report of the process. */
-  JobProcess(Consumer<JobProtocol.Report> reports) {
+  JobProcess(Consumer<JobProtocol.Report> reports, Duration maxSilence) {
     this.reports = reports;
+    this.maxSilence = maxSilence;
+  }
+
+  void setCancelled(boolean isCancelled) {
+    cancelled = isCancelled;
+  }
+
+  /** Whether the job is never continued. */
+  boolean isCancelled() {
+    return cancelled;
   }
 
   /** Sends a command, now or when the process has started. Does not block. */
@@ -75,6 +94,7 @@ final class JobProcess {
     preferForKilling(process);
     var _ = overdue.thenRun(process::destroyForcibly);
     Thread writer = Thread.ofPlatform().daemon().name("entrain-job-input").start(() -> write(order, process));
+    Thread.ofVirtual().name("entrain-job-watch").start(() -> killIfSilent(process));
     CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> lastErrors(process), Thread.ofVirtual()::start);
     try {
       Optional<JobProtocol.Ended> ended = read(process);
@@ -87,6 +107,16 @@ final class JobProcess {
     } finally {
       process.destroyForcibly();
       writer.interrupt();
+    }
+  }
+
+  private void killIfSilent(Process process) {
+    while (process.isAlive() && !hung) {
+      LockSupport.parkNanos(HEARTBEAT.toNanos());
+      hung = HEARTBEAT.multipliedBy(missedHeartbeats.incrementAndGet()).compareTo(maxSilence) > 0;
+    }
+    if (hung) {
+      process.destroyForcibly();
     }
   }
 
@@ -114,6 +144,10 @@ final class JobProcess {
   private Optional<JobProtocol.Ended> read(Process process) {
     try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
+        missedHeartbeats.set(0);
+        if (line.isEmpty()) {
+          continue;
+        }
         if (!line.startsWith("{") || !line.endsWith("}")) {
           LOG.info("the process of a job says: {}", line);
           continue;
@@ -151,12 +185,15 @@ final class JobProcess {
     }
     LockSupport.parkNanos(NODE_SURVIVAL.toNanos());
     LOG.warn("the process of {} in {} has ended with exit code {}\n{}", order.job().command(), order.directory(), code, errors);
+    String process = "the process of the job on " + order.node();
     if (TERMINATED.contains(code)) {
-      return failed(order, FailureKind.LOSS, "the process of the job was terminated");
+      return failed(order, FailureKind.LOSS, process + " was terminated");
     }
-    return code == KILLED
-        ? failed(order, FailureKind.OUT_OF_MEMORY, "the process of the job was killed, probably because its machine has run out of memory")
-        : failed(order, FailureKind.DEFECT, "the process of the job has ended with exit code " + code + "; the log of its node says more");
+    String how = code == KILLED
+        ? " was killed, probably because its machine has run out of memory"
+        : " has ended with exit code " + code + "; the log of that node says more";
+    return failed(
+        order, FailureKind.PROCESS_LOST, process + (hung ? " was killed, because it hung for " + maxSilence.toSeconds() + " s" : how));
   }
 
   private static JobProtocol.Ended failed(JobOrder order, FailureKind kind, String message) {

@@ -14,6 +14,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,7 @@ public final class NodeJobs {
   private static final Logger LOG = LoggerFactory.getLogger(NodeJobs.class);
   /** In the folder of the jobs of a data directory. Its lock keeps an attempt waiting until the one before it has ended. */
   private static final String ATTEMPT_FOLDER = "attempt";
+  private static final Duration MIN_HANG_TIME = Duration.ofSeconds(30);
   /** Messages between nodes have a maximum size. */
   private static final int MAX_LINE_LENGTH = 4000;
 
@@ -42,6 +45,11 @@ public final class NodeJobs {
     return grace;
   }
 
+  /** How long a process may stand still, as for a garbage collection. Slow machines and large heaps need a longer grace period, too. */
+  Duration maxSilence() {
+    return Collections.max(List.of(MIN_HANG_TIME, grace.dividedBy(2)));
+  }
+
   /**
    * Runs a job until it ends or is stopped. Blocks.
    *
@@ -59,7 +67,13 @@ public final class NodeJobs {
       // A process that joins the job locks each of its tasks instead.
       try (RunLock _ = start.joining() ? null : RunLock.acquire(folder, LockOwner.here(node, Instant.now()), LOG::warn)) {
         started.run();
-        return process.run(order, builder);
+        JobProtocol.Ended ended = process.run(order, builder);
+        if (process.isCancelled() && (!start.joining() || resolved.hasTasks())) {
+          TaskFiles.removeAll(directory);
+        } else if (!start.joining() && !ended.complete() && !resolved.hasTasks()) {
+          TaskFiles.removeTrials(directory);
+        }
+        return ended;
       }
     } catch (RuntimeException e) {
       Failure failure = Failure.of(e);

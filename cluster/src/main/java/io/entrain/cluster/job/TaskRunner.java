@@ -82,7 +82,7 @@ final class TaskRunner {
     }
   }
 
-  /** The supervisor looks for a node with a larger heap, and this process goes on with its other tasks. */
+  /** The task is left to the process that collects the results, and this one goes on with its other tasks. */
   private void reportOutOfMemory(JobTasks tasks, int task) {
     Failure failure = new Failure(FailureKind.OUT_OF_MEMORY, supervisor.outOfMemory(tasks.estimatedBytes(task)), null);
     supervisor.report(new JobProtocol.TaskEnded(order.attempt(), task, tasks.names().get(task), false, failure));

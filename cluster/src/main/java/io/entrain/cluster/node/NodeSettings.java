@@ -211,7 +211,7 @@ public record NodeSettings(
         node.getString("notify"),
         new PlacementSettings(
             atLeast(node, "min-nodes", 1), duration(node, "rebalance-after"), duration(node, "shared-directory-timeout"),
-            slowestFactor(node), node.getDuration("size-trial")),
+            slowestFactor(node), node.getDuration("size-trial").isZero()),
         retries(node.getConfig("recovery")));
   }
 

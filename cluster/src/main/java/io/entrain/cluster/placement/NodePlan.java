@@ -38,10 +38,14 @@ final class NodePlan {
    * @param room for each node that the run can use, the number of its neurons that fit there. Earlier nodes are preferred
    * @param useful the largest number of nodes that make it faster; it gets more only for its memory or a fixed size
    * @param tasks whether its nodes run independent tasks, so that each node that it keeps saves an interruption
+   * @param used the nodes on which its shards or processes are working
+   * @param firstNode the node without which the job must begin another attempt; empty: none
    */
-  record Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful, boolean tasks) {
-    Need(String run, int nodes, int neurons, Map<String, Integer> room, int useful) {
-      this(run, nodes, neurons, room, useful, false);
+  record Need(
+      String run, int nodes, int neurons, Map<String, Integer> room, int useful, boolean tasks, Set<String> used, String firstNode) {
+    /** How much the run loses with a node, as a rank. */
+    private int worth(String node) {
+      return node.equals(firstNode) ? 2 : used.contains(node) ? 1 : 0;
     }
 
     /** A network that fits nowhere needs all nodes, since its memory is only estimated. */
@@ -66,7 +70,7 @@ final class NodePlan {
 
   private NodePlan(List<Need> needs, Map<String, String> owners) {
     this.needs = needs;
-    this.owners = owners;
+    this.owners = new HashMap<>(owners);
     owners.forEach((node, run) -> nodesByRun.computeIfAbsent(run, _ -> new TreeSet<>()).add(node));
   }
 
@@ -130,13 +134,6 @@ final class NodePlan {
     }
   }
 
-  /** The same plan, in which these nodes are free if a run had them. It must be renewed before it is used. */
-  NodePlan without(String run, List<String> nodes) {
-    Map<String, String> kept = new TreeMap<>(owners);
-    nodes.forEach(node -> kept.remove(node, run));
-    return nodes.isEmpty() ? this : new NodePlan(List.of(), kept);
-  }
-
   /**
    * The order in which nodes are taken from the runs that have them: first from the largest run that can shrink, then from the last run of
    * the queue. Free nodes are not listed.
@@ -147,7 +144,7 @@ final class NodePlan {
     queue.reversed().stream()
         .filter(need -> placed.contains(need.run()))
         .sorted(Comparator.comparingInt(need -> need.nodes() == 0 ? -nodesOf(need.run()).size() : -1))
-        .flatMap(need -> nodesOf(need.run()).stream())
+        .flatMap(need -> nodesOf(need.run()).stream().sorted(Comparator.comparingInt(need::worth)))
         .forEachOrdered(node -> costs.put(node, costs.size() + 1));
     return costs;
   }
@@ -156,7 +153,7 @@ final class NodePlan {
   private List<String> candidates(Need need, Set<String> taken, Map<String, Integer> costs) {
     return need.suitable().stream()
         .filter(node -> !taken.contains(node))
-        .sorted(Comparator.comparingInt(node -> need.run().equals(owners.get(node)) ? -1 : costs.getOrDefault(node, 0)))
+        .sorted(Comparator.comparingInt(node -> need.run().equals(owners.get(node)) ? -1 - need.worth(node) : costs.getOrDefault(node, 0)))
         .toList();
   }
 
@@ -167,7 +164,7 @@ final class NodePlan {
       chosen.add(candidate);
       if (need.isMetBy(chosen)) {
         for (String node : List.copyOf(chosen)) {
-          if (need.isMetBy(chosen.stream().filter(other -> !other.equals(node)).toList())) {
+          if (!node.equals(need.firstNode()) && need.isMetBy(chosen.stream().filter(other -> !other.equals(node)).toList())) {
             chosen.remove(node);
           }
         }
@@ -180,17 +177,6 @@ final class NodePlan {
   /** The nodes of a run, in the order of their names; empty if it must wait. */
   Set<String> nodesOf(String run) {
     return Collections.unmodifiableSet(nodesByRun.getOrDefault(run, Set.of()));
-  }
-
-  /** The fewest nodes with which a run can be trained. */
-  int fewestOf(String run) {
-    return needs.stream().filter(need -> need.run().equals(run)).mapToInt(need -> fewest(need, need.suitable()).size()).max().orElse(1);
-  }
-
-  /** The number of nodes that a run has, or could get without taking them from another. */
-  int mostOf(String run) {
-    return (int) needs.stream().filter(need -> need.run().equals(run)).flatMap(need -> need.room().keySet().stream())
-        .filter(node -> run.equals(owners.getOrDefault(node, run))).count();
   }
 
   Optional<String> ownerOf(String node) {

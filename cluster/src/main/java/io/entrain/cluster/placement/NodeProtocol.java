@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.Cause;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Messages between a run and the directory of nodes. */
@@ -11,14 +13,14 @@ public final class NodeProtocol {
   private NodeProtocol() {}
 
   /** A request of a run. */
-  public sealed interface Request extends NodeDirectory.Command {
+  public sealed interface Request extends NodeDirectory.News {
     /** Id of the run. */
     String run();
   }
 
   /**
    * Requests nodes for the shards of a run. {@link Reserved} follows as soon as enough of them are free. After that, {@link Changed}
-   * reports that the run should have other nodes, until {@link Release}. A request for tasks gets {@link TaskAnswer}s instead.
+   * reports that the run should have other nodes, until {@link Release}.
    *
    * @param directory data directory of the run, which all nodes must see
    * @param work what a job needs the nodes for from now on; null: what its {@link Demand} says
@@ -30,20 +32,30 @@ public final class NodeProtocol {
     }
   }
 
-  /** The tasks of a job need this number of nodes from now on. {@code returned}: the nodes that the job gives back. */
-  public record Resize(String run, int nodes, List<String> returned) implements Request {}
+  /**
+   * Says what the processes of a job need and use, in place of any earlier request. It is answered by an {@link Offer}, now and whenever
+   * that changes.
+   *
+   * @param stage a number that the offers repeat, so that the job can tell them from late ones
+   * @param seenOffer the number of the last offer that the job has taken note of
+   * @param used the nodes on which its processes are working
+   * @param leftOut why the job wants no process on some nodes, by their names
+   */
+  public record Use(
+      String run, String directory, int stage, int seenOffer, Demand.Work work, Set<String> used, Map<String, String> leftOut,
+      ActorRef<Answer> replyTo) implements Request {}
 
-  /** The run holds no shards any more. */
+  /** The run uses no nodes any more. */
   public record Release(String run) implements Request {}
 
   /**
    * The files of the run could not be written. Finds out whether this is the fault of single nodes. The answer is {@link LeftOut},
    * {@link Unusable}, or {@link Waiting} if another node takes over the lead.
    */
-  public record TestWriting(String run, Failure failure, ActorRef<Answer> replyTo) implements Request {}
+  public record TestWriting(String run, String directory, Failure failure, ActorRef<Answer> replyTo) implements Request {}
 
-  /** For whom the nodes of the run have waited in its last loop. */
-  public record Waited(String run, LoopWaits waits) implements Request {}
+  /** For whom the nodes of the run have waited in its last loop, which took {@code seconds}. */
+  public record Waited(String run, double seconds, Map<String, Double> waited) implements Request {}
 
   /** An answer to the run. */
   public sealed interface Answer {}
@@ -66,15 +78,12 @@ public final class NodeProtocol {
   /** The run must release its nodes at a checkpoint, and ask again. {@code reason} names the nodes that it gains or loses. */
   public record Changed(String reason, Cause cause) implements Answer {}
 
-  /** An answer to a job that runs tasks. */
-  public sealed interface TaskAnswer extends Answer {}
-
-  /** The job is to have this number of nodes, once they are free. */
-  public record Planned(int nodes) implements TaskAnswer {}
-
-  /** The job has one more node, until it returns it by {@link Resize}. */
-  public record Granted(Member member) implements TaskAnswer {}
-
-  /** The job must interrupt the tasks on a node, and return it. {@code reason} names the node. */
-  public record Reclaimed(String node, String reason) implements TaskAnswer {}
+  /**
+   * The nodes for the processes of a job.
+   *
+   * @param nodes those that it may use until the next offer
+   * @param planned the number that it is to have, once they are free
+   * @param reclaimed why it must stop using some nodes, by their names
+   */
+  public record Offer(int number, int stage, List<Member> nodes, int planned, Map<String, Changed> reclaimed) implements Answer {}
 }

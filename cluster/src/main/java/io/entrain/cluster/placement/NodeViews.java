@@ -18,19 +18,17 @@ import java.util.stream.StreamSupport;
 /** Creates the descriptions of nodes that users see, from the state of the cluster. */
 final class NodeViews {
   private final Cluster cluster;
-  private final NodeTable<?> nodes;
+  private final NodeAllocation allocation;
   private final Map<String, List<NodeShare>> shares;
-  private final Leases leases;
 
-  private NodeViews(Cluster cluster, NodeAllocation<?> allocation, Map<String, List<NodeShare>> shares) {
+  private NodeViews(Cluster cluster, NodeAllocation allocation, Map<String, List<NodeShare>> shares) {
     this.cluster = cluster;
-    nodes = allocation.nodes();
-    leases = allocation.leases();
+    this.allocation = allocation;
     this.shares = shares;
   }
 
   /** Describes all known nodes. {@code shares}: what the nodes of each run hold, by the ids of runs. */
-  static List<NodeView> of(Cluster cluster, NodeAllocation<?> allocation, Map<String, List<NodeShare>> shares) {
+  static List<NodeView> of(Cluster cluster, NodeAllocation allocation, Map<String, List<NodeShare>> shares) {
     NodeViews views = new NodeViews(cluster, allocation, shares);
     return allocation.nodes().known().stream().map(node -> views.of(node.facts())).toList();
   }
@@ -38,7 +36,7 @@ final class NodeViews {
   private NodeView of(NodeFacts facts) {
     Membership membership = Objects.requireNonNull(facts.membership());
     String address = membership.address();
-    Optional<Lease> holder = leases.holderOf(facts.name());
+    Optional<Lease> holder = allocation.holderOf(facts.name());
     return new NodeView(
         facts.name(),
         address,
@@ -63,7 +61,7 @@ final class NodeViews {
             .map(Member::status)
             .findFirst()
             .orElse(MemberStatus.removed());
-    if (status.equals(MemberStatus.up()) && nodes.isDraining(name)) {
+    if (status.equals(MemberStatus.up()) && allocation.nodes().isDraining(name)) {
       return "draining";
     }
     return status.toString().toLowerCase(Locale.ROOT);

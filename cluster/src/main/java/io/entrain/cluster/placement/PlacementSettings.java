@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param sharedDirectoryTimeout how long it may take until a node sees a file that another node has written (NFS caches directories). After
  *        that, the node is left out
  * @param slowestFactor a node is left out if loops take so many times longer because of it, as {@link SlowNodes} measures; 0: never
- * @param sizeTrial how long a run without a fixed size is measured on a number of nodes ({@link RunSize}); 0: it takes all free nodes
+ * @param allNodes whether a training without a fixed size takes all free nodes, and not only those that are estimated to make it faster
  */
 public record PlacementSettings(
-    int minNodes, Duration rebalanceAfter, Duration sharedDirectoryTimeout, double slowestFactor, Duration sizeTrial) {}
+    int minNodes, Duration rebalanceAfter, Duration sharedDirectoryTimeout, double slowestFactor, boolean allNodes) {}

@@ -8,6 +8,7 @@ import java.util.Map;
  *
  * @param placed ids of the runs that need a supervisor, in the order of the queue
  * @param waits by the ids of runs. A placed run waits while other runs still hold its nodes
- * @param nodes number of nodes that can hold shards
  */
-public record Schedule(List<String> placed, Map<String, Wait> waits, int nodes) {}
+public record Schedule(List<String> placed, Map<String, Wait> waits) {
+  public static final Schedule EMPTY = new Schedule(List.of(), Map.of());
+}

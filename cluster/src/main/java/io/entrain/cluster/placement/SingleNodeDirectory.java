@@ -2,7 +2,6 @@ package io.entrain.cluster.placement;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import io.entrain.cluster.protocol.Failure;
 import java.util.List;
 
 /** Node directory of a process without a cluster: this process is the only node. */
@@ -15,8 +14,8 @@ public final class SingleNodeDirectory {
         request -> {
           switch (request) {
             case NodeProtocol.Reserve reserve -> reserve.replyTo().tell(new NodeProtocol.Reserved(List.of(member)));
-            case NodeProtocol.TestWriting(String _, Failure failure, var replyTo) -> replyTo.tell(new NodeProtocol.Unusable(failure));
-            case NodeProtocol.Release _, NodeProtocol.Waited _, NodeProtocol.Resize _ -> {}
+            case NodeProtocol.TestWriting test -> test.replyTo().tell(new NodeProtocol.Unusable(test.failure()));
+            case NodeProtocol.Release _, NodeProtocol.Waited _, NodeProtocol.Use _ -> {}
           }
           return Behaviors.same();
         });

@@ -1,9 +1,14 @@
 package io.entrain.cluster.placement;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Measures how much the nodes of an epoch delay each other. All nodes wait for the spikes of the others, also between equal nodes, because
@@ -14,6 +19,11 @@ final class SlowNodes {
   /** Number of loops that must be measured; odd, because of the median. */
   static final int LOOPS = 7;
 
+  /** A run is told about nodes with which its loops take so many times longer, and again after they have been faster. */
+  private static final double REPORTED_FACTOR = 2;
+  private static final double FORGOTTEN_FACTOR = 1.5;
+
+  private final Set<String> reported = new HashSet<>();
   private final Deque<Map<String, Double>> shares = new ArrayDeque<>();
 
   /** Forgets all loops, because the neurons are distributed again. */
@@ -21,15 +31,43 @@ final class SlowNodes {
     shares.clear();
   }
 
-  /** Adds a loop of the current epoch. */
-  void add(LoopWaits loop) {
-    double least = loop.waited().values().stream().mapToDouble(Double::doubleValue).min().orElse(0);
+  /**
+   * Adds a loop of the current epoch, and returns a message about each node that has become slow.
+   *
+   * @param waited for each node, the seconds for which every other node has waited for it
+   */
+  List<String> add(double loopSeconds, Map<String, Double> waited) {
+    double least = waited.values().stream().mapToDouble(Double::doubleValue).min().orElse(0);
     Map<String, Double> share = new HashMap<>();
-    loop.waited().forEach((node, seconds) -> share.put(node, Math.clamp((seconds - least) / loop.seconds(), 0, 1)));
+    waited.forEach((node, seconds) -> share.put(node, Math.clamp((seconds - least) / loopSeconds, 0, 1)));
     shares.addLast(share);
     if (shares.size() > LOOPS) {
       shares.removeFirst();
     }
+    List<String> messages = new ArrayList<>();
+    delays().forEach((node, delay) -> {
+      if (factor(delay) >= REPORTED_FACTOR && reported.add(node)) {
+        messages.add(
+            "the other nodes wait for %s in %.0f %% of the time; without it, loops could be %.1f times as fast"
+                .formatted(node, 100 * delay, factor(delay)));
+      } else if (factor(delay) < FORGOTTEN_FACTOR) {
+        reported.remove(node);
+      }
+    });
+    return messages;
+  }
+
+  /** Why nodes must be left out, by their names. {@code maxFactor}: how many times longer loops may take because of one; 0: any. */
+  Map<String, String> tooSlow(double maxFactor) {
+    Map<String, String> reasons = new TreeMap<>();
+    delays().forEach((node, delay) -> {
+      if (maxFactor > 0 && factor(delay) >= maxFactor) {
+        reasons.put(
+            node, "loops take %.1f times longer with it, and at most %s is allowed; restart it to use it again"
+                .formatted(factor(delay), maxFactor));
+      }
+    });
+    return reasons;
   }
 
   /** For each node, the part of the time for which the others wait because of it; empty until there are enough loops. */

@@ -31,8 +31,12 @@ public final class JobProtocol {
   })
   public sealed interface Command extends WireMessage {}
 
-  /** Stops the job. A process that does not end soon is killed. */
-  public record Stop(String reason) implements Command {}
+  /** Stops the job. A process that does not end soon is killed. {@code cancelled}: whether the job is never continued. */
+  public record Stop(String reason, boolean cancelled) implements Command {
+    public Stop(String reason) {
+      this(reason, false);
+    }
+  }
 
   /** The shards have completed a loop of {@link Train}. */
   public record LoopTrained(LoopSummary summary) implements Command {}

@@ -65,16 +65,6 @@ public record NodeFacts(String name, Capacity capacity, int shards, @Nullable Me
     return membership == null ? 0 : membership.besideJob().process.heapBytes();
   }
 
-  /** The heap of the process of a job; 0 for a node that trains alone. */
-  public long jobHeapBytes() {
-    return membership == null ? 0 : membership.memory.jobHeapBytes();
-  }
-
-  /** The least heap with which it is worth repeating a job that has run out of memory here. Equal machines differ by less. */
-  public long largerJobHeapBytes() {
-    return jobHeapBytes() + jobHeapBytes() / 20 + 1;
-  }
-
   /** An Akka address as {@code host:port}. */
   public static String text(Address address) {
     return address.getHost().orElse("") + ":" + address.getPort().orElse(0);

@@ -24,7 +24,6 @@ public final class ShardProtocol {
     @JsonSubTypes.Type(StartJob.class),
     @JsonSubTypes.Type(Describe.class),
     @JsonSubTypes.Type(Probe.class),
-    @JsonSubTypes.Type(TestWriting.class),
     @JsonSubTypes.Type(AwaitIdle.class),
     @JsonSubTypes.Type(Leave.class)
   })
@@ -54,9 +53,6 @@ public final class ShardProtocol {
   /** Looks for a file that the sender has written, to check that both see the same directory, and tests writing there. */
   public record Probe(String root, String nonce, ActorRef<Probed> replyTo) implements Order {}
 
-  /** Tests whether the node can write to a directory. */
-  public record TestWriting(String directory, ActorRef<WritingTested> replyTo) implements Order {}
-
   /** Requests an answer as soon as the node holds no shards and runs no job. */
   public record AwaitIdle(ActorRef<Idle> replyTo) implements Order {}
 
@@ -66,11 +62,8 @@ public final class ShardProtocol {
   /** Answer to {@link Describe}. */
   public record Described(NodeFacts facts, ActorRef<Order> manager) implements WireMessage {}
 
-  /** Answer to {@link Probe}. */
-  public record Probed(String node, String nonce, SharedDirectoryProbe.Reading reading) implements WireMessage {}
-
-  /** Answer to {@link TestWriting}. {@code problem}: why the node cannot write to the directory; empty if it can. */
-  public record WritingTested(String node, String directory, String problem) implements WireMessage {}
+  /** Answer to {@link Probe}. {@code facts}: the node with the hardware that works now. */
+  public record Probed(NodeFacts facts, String nonce, SharedDirectoryProbe.Reading reading) implements WireMessage {}
 
   /** Answer to {@link AwaitIdle}: the node holds no shards. */
   public enum Idle implements WireMessage {

@@ -51,6 +51,8 @@ public enum FailureKind {
   HANDED_OVER(true, Cause.PREEMPTED),
   /** A GPU has failed. */
   DEVICE(true, Cause.DEVICE_LOST),
+  /** The process of a job was killed, has crashed or hangs. This may be the fault of its machine. */
+  PROCESS_LOST(true, Cause.NODE_LOST),
   /** A node was lost, or the connection to it. */
   LOSS(true, Cause.NODE_LOST),
   /** Anything else, that is, a defect of the program. */

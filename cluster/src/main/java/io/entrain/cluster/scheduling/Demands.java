@@ -41,7 +41,7 @@ final class Demands {
       Footprint footprint = footprints.get(entry.id());
       if (footprint != null) {
         RunRecord run = Objects.requireNonNull(candidates.runs().get(entry.id().value())).record();
-        Demand.Work work = entry.request().options().job() == null ? Demand.Work.of(footprint) : Demand.Work.ONE_PROCESS;
+        Demand.Work work = entry.request().options().job() == null ? Demand.Work.ofShards(footprint, "") : Demand.Work.ofProcess("");
         demands
             .add(new Demand(entry.id().value(), entry.request().nodes(), work, run.progress().hasBegun() || run.recoveries().total() > 0));
       }

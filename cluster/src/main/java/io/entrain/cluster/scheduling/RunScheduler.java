@@ -61,7 +61,7 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
   /** Earlier leading nodes have announced the waits of the runs that were submitted before this time. */
   private final Instant started = Instant.now();
   private Candidates candidates = Candidates.NONE;
-  private Schedule schedule = new Schedule(List.of(), Map.of(), 0);
+  private Schedule schedule = Schedule.EMPTY;
   private boolean handingOver;
   private int supervisors;
 

@@ -114,12 +114,9 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
           send(replyTo, new ShardProtocol.Described(facts.with(hardware.capacity()), getContext().getSelf()));
       case ShardProtocol.Probe(String root, String nonce, ActorRef<ShardProtocol.Probed> replyTo) ->
           onFileDispatcher(
-              () -> send(replyTo, new ShardProtocol.Probed(facts.name(), nonce, SharedDirectoryProbe.read(Path.of(root), nonce))));
-      case ShardProtocol.TestWriting(String directory, ActorRef<ShardProtocol.WritingTested> replyTo) ->
-          onFileDispatcher(
               () -> send(
                   replyTo,
-                  new ShardProtocol.WritingTested(facts.name(), directory, SharedDirectoryProbe.writingProblem(Path.of(directory)))));
+                  new ShardProtocol.Probed(facts.with(hardware.capacity()), nonce, SharedDirectoryProbe.read(Path.of(root), nonce))));
       case ShardProtocol.AwaitIdle(ActorRef<ShardProtocol.Idle> replyTo) -> {
         idleWaiters.add(replyTo);
         hosts.values().stream().filter(host -> host.job != null).forEach(host -> host.end.accept("the node leaves"));

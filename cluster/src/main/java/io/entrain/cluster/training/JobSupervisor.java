@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.entrain.cluster.delivery.ReliableDelivery;
+import io.entrain.cluster.job.TaskFiles;
 import io.entrain.cluster.placement.Demand;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
@@ -23,10 +24,10 @@ import io.entrain.cluster.run.operation.OperationKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,9 @@ import org.jspecify.annotations.Nullable;
  * dispatcher for that.
  */
 public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command> {
+  private static final Duration TICK = Duration.ofMillis(250);
+
   private final Setup setup;
-  private final TimerScheduler<Command> timers;
   private final ActorRef<NodeProtocol.Request> nodes;
   private final Consumer<TrainingEvent> observer;
   private final ActorRef<NodeProtocol.Answer> nodeAnswers;
@@ -67,7 +69,6 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     super(context);
     context.setLoggerName(JobSupervisor.class);
     this.setup = setup;
-    this.timers = timers;
     this.nodes = nodes;
     this.observer = observer;
     nodeAnswers = context.messageAdapter(NodeProtocol.Answer.class, FromNodes::new);
@@ -76,7 +77,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     shardAnswers = context.getSystem().ignoreRef();
     run = setup.opener().open(message -> observer.accept(new TrainingEvent.Warned(message, Cause.DISK)));
     leader = new JobLeader(run, setup.retries());
-    context.getSelf().tell(Timer.RETRY);
+    context.getSelf().tell(Tick.TICK);
+    timers.startTimerWithFixedDelay(Tick.TICK, TICK);
   }
 
   /**
@@ -112,11 +114,9 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   private record ShardsAsk(NodeProtocol.Request request) implements Command {}
 
-  enum Timer implements Command {
-    /** The time before the next attempt of the job or of a task is over. */
-    RETRY,
-    /** The time within which the node must have started the job is over. */
-    START
+  /** Only the time has changed. */
+  enum Tick implements Command {
+    TICK
   }
 
   /** What the supervisor must do. */
@@ -131,20 +131,14 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
     record Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) implements Effect {}
 
-    /** Asks for nodes, in place of those that the run has. */
-    record Reserve(Demand.Work work) implements Effect {}
-
-    /** Says how many nodes the tasks need, and gives some back. */
-    record Resize(int nodes, List<String> returned) implements Effect {}
+    /** Says what the processes need and use, as in {@link NodeProtocol.Use}. */
+    record Use(int stage, int seenOffer, Demand.Work work, Set<String> used, Map<String, String> leftOut) implements Effect {}
 
     /** Starts the supervisor of the shards for a call. {@code node}: that of the process that has called. */
     record Serve(int number, JobProtocol.ShardCall call, String node) implements Effect {}
 
     /** Passes an answer about nodes to this supervisor. */
     record ToShards(NodeProtocol.Answer answer) implements Effect {}
-
-    /** Starts a timer, in place of an earlier one of its kind. */
-    record Wait(Timer timer, Duration time) implements Effect {}
   }
 
   /** Effects without arguments. */
@@ -153,6 +147,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     SAVE_SHARDS,
     /** Lets the shards save what they have learned, and stop. */
     SAVE_AND_STOP_SHARDS,
+    /** Deletes the files of tasks that no process is left to delete. */
+    REMOVE_TASK_FILES,
     /** Gives up all nodes, and stops the shards at once. */
     RELEASE
   }
@@ -196,18 +192,19 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       }
       case Effect.Unwatch(int attempt) -> getContext().unwatch(Objects.requireNonNull(watched.remove(attempt)));
       case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> send(host, command);
-      case Effect.Wait(Timer timer, Duration time) -> timers.startSingleTimer(timer, time);
-      case Effect.Reserve(Demand.Work work) -> {
+      case Effect.Use use -> {
         served = null;
-        nodes.tell(new NodeProtocol.Reserve(setup.run, setup.directory.toString(), work, nodeAnswers));
+        nodes.tell(
+            new NodeProtocol.Use(
+                setup.run, setup.directory.toString(), use.stage, use.seenOffer, use.work, use.used, use.leftOut, nodeAnswers));
       }
-      case Effect.Resize(int wanted, List<String> returned) -> nodes.tell(new NodeProtocol.Resize(setup.run, wanted, returned));
       case Effect.Serve serve -> serve(serve);
       case Effect.ToShards(NodeProtocol.Answer answer) -> shardAnswers.tell(answer);
       case Action.SAVE_SHARDS -> Optional.ofNullable(served)
           .ifPresent(shards -> shards.supervisor.tell(new TrainingSupervisor.Request(OperationKind.CHECKPOINT, "early checkpoint")));
       case Action.SAVE_AND_STOP_SHARDS ->
           Optional.ofNullable(served).ifPresent(shards -> shards.supervisor.tell(TrainingSupervisor.HandOver.HAND_OVER));
+      case Action.REMOVE_TASK_FILES -> TaskFiles.removeAll(setup.directory);
       case Action.RELEASE -> {
         Optional.ofNullable(served).ifPresent(shards -> getContext().stop(shards.supervisor));
         served = null;
@@ -230,7 +227,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       ShardWork work = ShardWork.of(order.call, name, setup, shardRequests, events);
       ActorRef<TrainingSupervisor.Command> supervisor = getContext().spawn(work.supervisor(), "shards-" + order.number);
       getContext().watchWith(supervisor, new ShardsStopped(order.number));
-      served = new Served(name, supervisor, new Demand.Work(work.footprint(), work.footprint().usefulNodes(), order.node));
+      served = new Served(name, supervisor, Demand.Work.ofShards(work.footprint(), order.node));
     } catch (RuntimeException e) {
       events.accept(new TrainingEvent.Failed(Failure.of(e)));
     }
@@ -246,9 +243,10 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
         shardAnswers = reserve.replyTo();
         nodes.tell(new NodeProtocol.Reserve(setup.run, setup.directory.toString(), served.work, nodeAnswers));
       }
-      case NodeProtocol.TestWriting test -> nodes.tell(new NodeProtocol.TestWriting(setup.run, test.failure(), nodeAnswers));
-      case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.waits()));
-      case NodeProtocol.Release _, NodeProtocol.Resize _ -> {}
+      case NodeProtocol.TestWriting test ->
+          nodes.tell(new NodeProtocol.TestWriting(setup.run, setup.directory.toString(), test.failure(), nodeAnswers));
+      case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.seconds(), waited.waited()));
+      case NodeProtocol.Release _, NodeProtocol.Use _ -> {}
     }
   }
 }

@@ -1,7 +1,6 @@
 package io.entrain.cluster.training;
 
 import io.entrain.checkpoint.CheckpointId;
-import io.entrain.cluster.placement.LoopWaits;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.placement.ShardPlacement;
@@ -216,7 +215,7 @@ final class RunLeader {
         case NodeProtocol.Waiting(String reason) -> report(new TrainingEvent.Waiting(reason, Cause.PROGRESS));
         case NodeProtocol.Unusable(Failure cause) -> onFailure(cause, now);
         case NodeProtocol.Changed _, NodeProtocol.LeftOut _, NodeProtocol.Noticed _ -> {} // the answer to the request follows
-        case NodeProtocol.TaskAnswer _ -> {} // is sent only to jobs
+        case NodeProtocol.Offer _ -> {} // is sent only to jobs
       }
     } else if (phase instanceof RunPhase.TestingNodes(Failure failure)) {
       switch (answer) {
@@ -294,7 +293,7 @@ final class RunLeader {
     if (training.epoch().kind() == EpochKind.TRAINING) {
       earlyCheckpoint.loopCompleted();
       report(new TrainingEvent.LoopCompleted(summary));
-      effects.add(new Effect.ReportWaits(LoopWaits.of(seconds, completed.waited(), completed.times())));
+      effects.add(new Effect.ReportWaits(seconds, completed.waited()));
     }
     warnings.after(run, summary, completed.shards(), config).forEach(warning -> report(new TrainingEvent.Warned(warning, Cause.INPUT)));
     toJournal(new JournalActor.RecordLoop(training.epoch().epoch(), summary, completed.times(), nextStep()));

@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import io.entrain.cluster.placement.LoopWaits;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.EpochOrder;
@@ -16,6 +15,7 @@ import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.shard.NodeManager;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -102,7 +102,7 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
     record TestWriting(Failure failure) implements Effect {}
 
     /** Tells the directory of nodes for whom the nodes have waited. */
-    record ReportWaits(LoopWaits waits) implements Effect {}
+    record ReportWaits(double seconds, Map<String, Double> waited) implements Effect {}
 
     /** Sends {@link Recover} after this time. It replaces an earlier one that has not been sent yet. */
     record RecoverAfter(Duration time) implements Effect {}
@@ -141,8 +141,9 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
       case Effect.Report(TrainingEvent event) -> observer.accept(event);
       case Effect.ToJournal(JournalActor.Command command) -> journal.tell(command);
       case Effect.ToEpoch(EpochActor.Command command) -> epoch.tell(command);
-      case Effect.TestWriting(Failure failure) -> nodes.tell(new NodeProtocol.TestWriting(setup.run(), failure, nodeAnswers));
-      case Effect.ReportWaits(LoopWaits waits) -> nodes.tell(new NodeProtocol.Waited(setup.run(), waits));
+      case Effect.TestWriting(Failure failure) ->
+          nodes.tell(new NodeProtocol.TestWriting(setup.run(), setup.directory().toString(), failure, nodeAnswers));
+      case Effect.ReportWaits loop -> nodes.tell(new NodeProtocol.Waited(setup.run(), loop.seconds(), loop.waited()));
       case Effect.OpenEpoch(EpochOrder order, List<Member> members) -> openEpoch(order, members);
       case Effect.RecoverAfter(Duration time) -> timers.startSingleTimer(Recover.RECOVER, time);
       case NodeRequest.RESERVE -> nodes.tell(new NodeProtocol.Reserve(setup.run(), setup.directory().toString(), nodeAnswers));

@@ -84,7 +84,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
         return end(new TrainingEvent.Failed(failure));
       }
       case NodeProtocol.Changed _ -> redistribute = true;
-      case NodeProtocol.LeftOut _, NodeProtocol.Noticed _, NodeProtocol.TaskAnswer _ -> {}
+      case NodeProtocol.LeftOut _, NodeProtocol.Noticed _, NodeProtocol.Offer _ -> {}
     }
     return this;
   }

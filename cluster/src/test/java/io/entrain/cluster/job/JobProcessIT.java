@@ -3,6 +3,7 @@ package io.entrain.cluster.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cluster.memory.HeapBudget;
+import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
@@ -22,7 +23,7 @@ class JobProcessIT {
           new JobHardware(1, 0, List.of(), false, HeapBudget.ofThisProcess(80, 0)));
 
   private final List<JobProtocol.Report> reports = new ArrayList<>();
-  private final JobProcess job = new JobProcess(reports::add);
+  private final JobProcess job = new JobProcess(reports::add, Duration.ofMinutes(10));
 
   private JobProtocol.Ended follow(String script) throws IOException {
     return job.follow(ORDER, new ProcessBuilder("sh", "-c", script).start());
@@ -35,9 +36,17 @@ class JobProcessIT {
   }
 
   @Test
-  void shouldNotRepeatAJobThatTheKernelHasKilledButOneThatWasTerminated() throws IOException {
-    assertThat(follow("kill -KILL $$").failure().kind()).isEqualTo(FailureKind.OUT_OF_MEMORY);
+  void shouldBlameTheNodeForAProcessThatWasKilledButNotForOneThatWasTerminated() throws IOException {
+    assertThat(follow("kill -KILL $$").failure().kind()).isEqualTo(FailureKind.PROCESS_LOST);
+    assertThat(follow("exit 1").failure().message()).startsWith("the process of the job on n1 has ended with exit code 1");
     assertThat(follow("kill -TERM $$").failure().kind()).isEqualTo(FailureKind.LOSS);
+  }
+
+  @Test
+  void shouldKillAProcessWhoseHeartbeatsEnd() throws IOException {
+    Process frozen = new ProcessBuilder("sh", "-c", "echo; kill -STOP $$").start();
+    assertThat(new JobProcess(reports::add, JobProcess.HEARTBEAT).follow(ORDER, frozen).failure())
+        .isEqualTo(new Failure(FailureKind.PROCESS_LOST, "the process of the job on n1 was killed, because it hung for 1 s", null));
   }
 
   @Test

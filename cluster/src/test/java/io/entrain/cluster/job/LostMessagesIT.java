@@ -241,7 +241,6 @@ class LostMessagesIT {
     assertThat(ask(ControlProtocol.Removed.class, to -> new ControlProtocol.RemoveDirectory("net", to)).runs()).isEqualTo(4);
     assertThat(ask(ControlProtocol.Runs.class, to -> new ControlProtocol.ListRuns(null, 10, to)).runs()).hasSize(3);
     assertThat(ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new).nodes()).hasSize(2);
-    Awaitility.await().atMost(TIMEOUT).until(() -> LossySerializer.dropped().contains(ShardProtocol.WritingTested.class.getName()));
     ask(ControlProtocol.Draining.class, to -> new ControlProtocol.Drain("a", to));
     assertThat(CompletableFuture.supplyAsync(node.node()::awaitEnd)).succeedsWithin(TIMEOUT).isEqualTo(true);
   }

@@ -3,292 +3,302 @@ package io.entrain.cluster.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cluster.memory.Footprint;
-import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.NodeFacts;
-import io.entrain.cluster.protocol.NodeProcess;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.store.SharedDirectoryProbe.Reading;
+import io.entrain.config.loading.ConfigLoader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The managers are texts: the name of their node. */
 class NodeAllocationTest {
   private static final String RUN = "run";
-  private static final Reading FOUND = new Reading("probe", true, "", "");
+  private static final Reading MISSING = new Reading("probe", false, "does not exist", "");
+  private static final Reading READ_ONLY = new Reading("probe", true, "", "cannot write");
+  private static final Failure DENIED = new Failure(FailureKind.STORAGE_REFUSED, "permission denied", null);
+  private static final Duration SECOND = Duration.ofSeconds(1);
 
-  private final NodeAllocation<String> allocation =
-      new NodeAllocation<>(
-          "n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 0, Duration.ofSeconds(100)), "/data");
-  private Duration now = Duration.ZERO;
+  private SimulatedDirectory directory = new SimulatedDirectory();
 
-  @BeforeEach
-  void demandNodes() {
-    allocation.demand(List.of(new Demand(RUN, 0, Footprint.UNKNOWN)));
+  private static Demand training(int nodes, Footprint network) {
+    return new Demand(RUN, nodes, Demand.Work.ofShards(network, ""), false);
   }
 
-  private static List<Effect<String>> withoutReports(List<Effect<String>> effects) {
-    return effects.stream().filter(effect -> !(effect instanceof Effect.Report)).toList();
+  private static Demand job(String run, int nodes) {
+    return new Demand(run, nodes, Demand.Work.ofProcess(""), false);
   }
 
-  static NodeFacts facts(String name) {
-    return facts(name, NodeFacts.CONTROLLER, NodeFacts.WORKER);
+  private void reserve(String... nodes) {
+    List.of(nodes).forEach(directory::join);
+    directory.want(training(0, Footprint.UNKNOWN));
+    directory.reserve(RUN);
   }
 
-  private static NodeFacts facts(String name, String... roles) {
-    NodeProcess process = new NodeProcess(1, 1, List.of(), "", 1, Instant.EPOCH);
-    return new NodeFacts(
-        name, Capacity.ofThreads(1), 1,
-        new NodeFacts.Membership(name + ":1", "", new NodeFacts.LinkAddress("", 0), List.of(roles), process));
+  private void grant(String... nodes) {
+    reserve(nodes);
+    assertThat(directory.granted(RUN)).containsExactly(nodes);
   }
 
-  private MembershipProbe probe(String nonce) {
-    return new MembershipProbe("/data", nonce, now);
-  }
-
-  private List<Effect<String>> join(String name) {
-    allocation.up(name + ":1");
-    return allocation.described(facts(name), name, now);
-  }
-
-  private List<Effect<String>> answer(String name) {
-    allocation.described(facts(name), name, now);
-    return allocation.read(name, "first", FOUND, now);
-  }
-
-  private static List<String> granted(List<Effect<String>> effects) {
-    return effects.stream()
-        .filter(Effect.Grant.class::isInstance)
-        .flatMap(effect -> ((Effect.Grant<String>) effect).granted().stream())
-        .map(NodeTable.Node::manager)
-        .toList();
+  private void answer(String node, Reading reading) {
+    directory.readings = (asked, _) -> asked.equals(node) ? reading : SimulatedDirectory.FOUND;
   }
 
   @Test
-  void shouldGiveARunTheNodesThatAnswer() {
-    join("n1");
-    join("n2");
-    MembershipProbe probe = probe("first");
-    assertThat(allocation.request(RUN, probe)).containsExactly(new Effect.Ask<>(RUN, probe, List.of("n1", "n2")));
-    assertThat(answer("n1")).isEmpty();
-    List<Effect<String>> effects = answer("n2");
-    assertThat(effects.getFirst()).isEqualTo(new Effect.EndProbe<>(RUN, probe));
-    assertThat(granted(effects)).containsExactly("n1", "n2");
+  void shouldGoOnWithoutANodeThatDoesNotAnswerAndGrowWhenItDoes() {
+    answer("n2", null);
+    reserve("n1", "n2");
+    assertThat(directory.answers(RUN)).isEmpty();
+    directory.pass(NodeCheck.MAX_ANSWER_TIME);
+    assertThat(directory.granted(RUN)).containsExactly("n1");
+    answer("n2", SimulatedDirectory.FOUND);
+    directory.pass(NodeCheck.MAX_ANSWER_TIME);
+    directory.pass(SECOND);
+    assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Changed("it can use n2 now", Cause.PROGRESS));
   }
 
   @Test
-  void shouldAskAgainWhenANodeJoinsDuringTheProbe() {
-    join("n1");
-    MembershipProbe probe = probe("first");
-    allocation.request(RUN, probe);
-    assertThat(withoutReports(join("n2"))).containsExactly(new Effect.Ask<>(RUN, probe, List.of("n1", "n2")));
+  void shouldAskTheNodesAgainForEachEpoch() {
+    grant("n1", "n2");
+    answer("n2", null);
+    directory.reserve(RUN);
+    directory.pass(NodeCheck.MAX_ANSWER_TIME);
+    assertThat(directory.granted(RUN)).containsExactly("n1");
   }
 
   @Test
-  void shouldReportNodesThatJoinLater() {
-    join("n1");
-    allocation.request(RUN, probe("first"));
-    answer("n1");
-    assertThat(withoutReports(join("n2"))).containsExactly(new Effect.RebalanceLater<>(RUN));
-    assertThat(allocation.rebalance(RUN)).singleElement()
-        .isInstanceOfSatisfying(
-            Effect.Answer.class,
-            answer -> assertThat(answer.answer())
-                .isInstanceOfSatisfying(NodeProtocol.Changed.class, changed -> assertThat(changed.reason()).isEqualTo("n2 joined")));
+  void shouldGrowOnceForNodesThatJoinTogether() {
+    grant("n1");
+    directory.join("n2");
+    directory.pass(SECOND.dividedBy(2));
+    directory.join("n3");
+    directory.pass(SECOND.dividedBy(2));
+    assertThat(directory.answers(RUN)).isEmpty();
+    directory.pass(SECOND);
+    assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Changed("it can use n2, n3 now", Cause.PROGRESS));
+  }
+
+  @Test
+  void shouldWaitForTheMinimumOfNodesAndSaySoOnce() {
+    directory = new SimulatedDirectory(new PlacementSettings(2, SECOND, SECOND, 0, true));
+    reserve("n1");
+    directory.pass(SECOND);
+    assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Waiting("waiting for nodes: 1 available, at least 2 needed"));
+    directory.join("n2");
+    assertThat(directory.granted(RUN)).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void shouldWaitOnlyOnceForANodeThatNeverSeesTheDirectory() {
+    directory.readings = (node, path) -> node.equals("n2") && path.endsWith(RUN) ? MISSING : SimulatedDirectory.FOUND;
+    reserve("n1", "n2");
+    assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Waiting("these nodes do not see the data directory yet: [n2]"));
+    directory.pass(SimulatedDirectory.SETTINGS.sharedDirectoryTimeout());
+    assertThat(directory.granted(RUN)).containsExactly("n1");
+    assertThat(directory.allocation.problems())
+        .containsExactly("n2 is left out: it does not see the shared directory: probe does not exist");
+    directory.reserve(RUN);
+    assertThat(directory.granted(RUN)).containsExactly("n1");
+  }
+
+  @Test
+  void shouldLeaveOutANodeThatSeesAnotherRootBeforeARunWaitsForIt() {
+    answer("n2", MISSING);
+    List.of("n1", "n2").forEach(directory::join);
+    directory.pass(SimulatedDirectory.SETTINGS.sharedDirectoryTimeout());
+    reserve();
+    assertThat(directory.granted(RUN)).containsExactly("n1");
+  }
+
+  @Test
+  void shouldFailARunIfNoNodeCanWriteToItsDirectory() {
+    directory.readings = (_, _) -> READ_ONLY;
+    reserve("n1", "n2");
+    assertThat(directory.answers(RUN)).endsWith(
+        new NodeProtocol.Unusable(DENIED.withMessage("n1 is left out: it cannot write; n2 is left out: it cannot write")));
+  }
+
+  @Test
+  void shouldNotInterruptAnotherRunForOneThatNoNodeCanWrite() {
+    grant("n1");
+    directory.join("n2");
+    directory.readings = (_, path) -> path.endsWith("bad") ? READ_ONLY : SimulatedDirectory.FOUND;
+    directory.want(job("bad", 0), training(0, Footprint.UNKNOWN));
+    directory.reserve("bad");
+    assertThat(directory.answers("bad")).last().isInstanceOf(NodeProtocol.Unusable.class);
+    assertThat(directory.answers(RUN)).isEmpty();
   }
 
   @Test
   void shouldDismissADrainedNodeAfterTheRunHasReleasedIt() {
-    join("n1");
-    allocation.request(RUN, probe("first"));
-    answer("n1");
-    assertThat(withoutReports(allocation.drain("n1"))).singleElement().isInstanceOf(Effect.Answer.class);
-    assertThat(withoutReports(allocation.release(RUN))).containsExactly(new Effect.Dismiss<>(List.of("n1")));
-  }
-
-  private static List<NodeProtocol.Answer> answers(List<Effect<String>> effects) {
-    return effects.stream().filter(Effect.Answer.class::isInstance).map(effect -> ((Effect.Answer<String>) effect).answer()).toList();
-  }
-
-  private void grant(String... names) {
-    for (String name : names) {
-      join(name);
-    }
-    allocation.request(RUN, probe("first"));
-    for (String name : names) {
-      answer(name);
-    }
+    grant("n1");
+    directory.on(new NodeDirectory.Drain("n1", null));
+    assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Changed("n1 is being drained", Cause.PREEMPTED));
+    assertThat(directory.take(Effect.Dismiss.class)).isEmpty();
+    directory.on(new NodeProtocol.Release(RUN));
+    directory.pass(SECOND);
+    assertThat(directory.take(Effect.Dismiss.class)).extracting(dismissal -> dismissal.node().name()).containsExactly("n1");
   }
 
   @Test
-  void shouldLeaveOutANodeThatCannotWriteAnyMore() {
+  void shouldLeaveOutANodeForAsLongAsItCannotWrite() {
     grant("n1", "n2");
-    assertThat(allocation.testWriting()).containsExactly(new Effect.TestWriting<>(RUN, "/data", List.of("n1", "n2")));
-    allocation.writingTested("n1", "/data", "");
-    assertThat(answers(allocation.writingTested("n2", "/data", "cannot write to /data: read-only"))).containsExactly(
-        new NodeProtocol.Noticed("n2 is left out: it cannot write to /data: read-only", Cause.DISK),
-        new NodeProtocol.Changed("n2 is left out: it cannot write to /data: read-only", Cause.DISK));
-    assertThat(allocation.nodes().problems(allocation.leases().excluded()))
-        .containsExactly("n2 is left out: it cannot write to /data: read-only");
+    answer("n2", READ_ONLY);
+    directory.pass(RootCheck.INTERVAL);
+    String message = "n2 is left out: it cannot write";
+    assertThat(directory.answers(RUN))
+        .containsExactly(new NodeProtocol.Noticed(message, Cause.DISK), new NodeProtocol.Changed(message, Cause.DISK));
+    assertThat(directory.allocation.problems()).containsExactly(message);
+    directory.reserve(RUN);
+    assertThat(directory.granted(RUN)).containsExactly("n1");
+    answer("n2", SimulatedDirectory.FOUND);
+    directory.pass(RootCheck.INTERVAL);
+    directory.pass(SECOND);
+    assertThat(directory.answers(RUN)).singleElement().isInstanceOf(NodeProtocol.Changed.class);
+    assertThat(directory.allocation.problems()).isEmpty();
   }
 
-  @Test
-  void shouldUseANodeAgainThatCanWriteAgain() {
-    grant("n1", "n2");
-    allocation.testWriting();
-    allocation.writingTested("n1", "/data", "");
-    allocation.writingTested("n2", "/data", "cannot write");
-    allocation.request(RUN, probe("first"));
-    answer("n1");
-    assertThat(granted(allocation.timeout(RUN, now))).containsExactly("n1");
-    allocation.testWriting();
-    allocation.writingTested("n1", "/data", "");
-    assertThat(allocation.writingTested("n2", "/data", "")).containsExactly(new Effect.RebalanceLater<>(RUN));
-    assertThat(allocation.nodes().problems(allocation.leases().excluded())).isEmpty();
+  @ParameterizedTest
+  @CsvSource({"worker, controller, true", "controller, controller, true", "controller, worker, false"})
+  void shouldHandOverTheLeadIfThisNodeCannotWriteAndAnotherMayLead(String ownRole, String otherRole, boolean expected) {
+    directory.join("n0", NodeFacts.CONTROLLER, ownRole);
+    directory.join("n1", otherRole);
+    answer("n0", READ_ONLY);
+    directory.pass(RootCheck.INTERVAL);
+    assertThat(directory.take(Effect.HandOver.class))
+        .isEqualTo(expected ? List.of(new Effect.HandOver("n0 leads the runs, but it cannot write; another node takes over")) : List.of());
   }
 
-  @Test
-  void shouldHandOverTheLeadIfOnlyThisNodeCannotWrite() {
+  /** If all nodes can write to the root, a single file may have the wrong owner. */
+  @ParameterizedTest
+  @CsvSource({"'', false", "n1, true", "n0 n1, false"})
+  void shouldRepeatARunThatCouldNotWriteOnlyIfSingleNodesAreAtFault(String readOnly, boolean repeated) {
     grant("n0", "n1");
-    allocation.testWriting();
-    allocation.writingTested("n1", "/data", "");
-    assertThat(allocation.writingTested("n0", "/data", "cannot write to /data"))
-        .contains(new Effect.HandOver<>("n0 leads the runs, but it cannot write to /data; another node takes over"));
+    directory.on(new NodeProtocol.Release(RUN));
+    directory.readings = (node, _) -> readOnly.contains(node) ? READ_ONLY : SimulatedDirectory.FOUND;
+    directory.on(new NodeProtocol.TestWriting(RUN, "/root/run", DENIED, null));
+    assertThat(directory.answers(RUN))
+        .containsExactly(repeated ? new NodeProtocol.LeftOut(DENIED.message()) : new NodeProtocol.Unusable(DENIED));
   }
 
-  @Test
-  void shouldHandOverTheLeadOfANodeThatDoesNotSimulate() {
-    allocation.described(facts("n0", NodeFacts.CONTROLLER), "n0", now);
-    join("n1");
-    assertThat(allocation.nodes().available()).containsOnlyKeys("n1");
-    assertThat(allocation.testWriting()).containsExactly(new Effect.TestWriting<>("", "/data", List.of("n0", "n1")));
-    allocation.writingTested("n0", "/data", "cannot write to /data");
-    assertThat(withoutReports(allocation.writingTested("n1", "/data", ""))).last().isInstanceOf(Effect.HandOver.class);
-  }
-
-  @Test
-  void shouldNotHandOverTheLeadIfNobodyElseMayLead() {
-    join("n0");
-    allocation.up("n1:1");
-    allocation.described(facts("n1", NodeFacts.WORKER), "n1", now);
-    allocation.testWriting();
-    allocation.writingTested("n0", "/data", "cannot write to /data");
-    assertThat(withoutReports(allocation.writingTested("n1", "/data", ""))).noneMatch(Effect.HandOver.class::isInstance);
-  }
-
-  @Test
-  void shouldFailARunThatNoNodeCanWrite() {
-    grant("n0", "n1");
-    Failure failure = new Failure(FailureKind.STORAGE_REFUSED, "permission denied", null);
-    allocation.testWriting(RUN, failure);
-    allocation.writingTested("n1", "/data", "cannot write");
-    assertThat(answers(allocation.writingTested("n0", "/data", "cannot write"))).containsExactly(new NodeProtocol.Unusable(failure));
-  }
-
-  /** A single file may have the wrong owner. */
-  @Test
-  void shouldFailARunIfAllNodesCanWriteToItsDirectory() {
-    grant("n0", "n1");
-    Failure failure = new Failure(FailureKind.STORAGE_REFUSED, "permission denied", null);
-    allocation.testWriting(RUN, failure);
-    allocation.writingTested("n1", "/data", "");
-    assertThat(answers(allocation.writingTested("n0", "/data", ""))).containsExactly(new NodeProtocol.Unusable(failure));
+  private void loops(int count, Map<String, Double> waited) {
+    IntStream.range(0, count).forEach(_ -> directory.on(new NodeProtocol.Waited(RUN, 1, waited)));
+    directory.pass(SECOND);
   }
 
   @Test
   void shouldReportASlowNodeOnce() {
     grant("n1", "n2", "n3");
-    List<NodeProtocol.Answer> answers = new ArrayList<>();
-    for (int loop = 0; loop < 2 * SlowNodes.LOOPS; loop++) {
-      answers.addAll(answers(allocation.waited(RUN, new LoopWaits(1, Map.of("n1", 0.1, "n2", 0.85, "n3", 0.1), 0))));
-    }
-    assertThat(answers).containsExactly(
+    loops(2 * SlowNodes.LOOPS, Map.of("n1", 0.1, "n2", 0.85, "n3", 0.1));
+    assertThat(directory.answers(RUN)).containsExactly(
         new NodeProtocol.Noticed(
             "the other nodes wait for n2 in 75 % of the time; without it, loops could be 4.0 times as fast", Cause.PROGRESS));
   }
 
-  /** The answers to as many loops as are needed to measure a size. */
-  private List<NodeProtocol.Answer> measure(double seconds, double exchangeShare) {
-    return IntStream.range(0, RunSize.MIN_LOOPS).boxed()
-        .flatMap(_ -> answers(allocation.waited(RUN, new LoopWaits(seconds, Map.of(), exchangeShare))).stream()).toList();
-  }
-
-  @Test
-  void shouldTakeNodesFromARunThatTheyMakeSlowerAndSayWhy() {
-    grant("n1", "n2", "n3");
-    assertThat(measure(50, 0.9)).containsExactly(
-        new NodeProtocol.Changed(
-            "it gives up nodes, because a loop takes 50.0 s on 3 nodes (90 % of it for the exchange of spikes), and may be as fast on 1",
-            Cause.PROGRESS));
-    allocation.release(RUN);
-    allocation.request(RUN, probe("first"));
-    assertThat(Stream.of("n1", "n2", "n3").flatMap(name -> granted(answer(name)).stream())).containsExactly("n1");
-    assertThat(measure(20, 0)).containsExactly(
-        new NodeProtocol.Noticed(
-            "the run uses 1 of the 3 nodes that it could get: a loop takes 20.0 s on 1 node, 50.0 s on 3 nodes", Cause.PROGRESS));
-    assertThat(measure(20, 0)).isEmpty();
-  }
-
-  @Test
-  void shouldLeaveARunOfAFixedSizeItsNodes() {
-    allocation.demand(List.of(new Demand(RUN, 3, Footprint.UNKNOWN)));
-    grant("n1", "n2", "n3");
-    assertThat(measure(50, 0.9)).isEmpty();
-  }
-
   @Test
   void shouldLeaveOutANodeThatStaysTooSlow() {
-    NodeAllocation<String> strict =
-        new NodeAllocation<>("n0:1", new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofDays(1), 3, Duration.ZERO), "/data");
-    for (String name : List.of("n1", "n2")) {
-      strict.up(name + ":1");
-      strict.described(facts(name), name, now);
-    }
-    strict.demand(List.of(new Demand(RUN, 0, Footprint.UNKNOWN)));
-    strict.request(RUN, probe("first"));
-    for (String name : List.of("n1", "n2")) {
-      strict.described(facts(name), name, now);
-      strict.read(name, "first", FOUND, now);
-    }
-    List<NodeProtocol.Answer> answers = new ArrayList<>();
-    for (int loop = 0; loop < SlowNodes.LOOPS; loop++) {
-      answers.addAll(answers(strict.waited(RUN, new LoopWaits(1, Map.of("n1", 0.0, "n2", 0.75), 0))));
-    }
-    assertThat(answers).last().isInstanceOfSatisfying(
+    directory = new SimulatedDirectory(new PlacementSettings(1, SECOND, SECOND, 3, true));
+    grant("n1", "n2");
+    loops(SlowNodes.LOOPS, Map.of("n1", 0.0, "n2", 0.75));
+    assertThat(directory.answers(RUN)).last().isInstanceOfSatisfying(
         NodeProtocol.Changed.class, changed -> assertThat(changed.reason()).startsWith("n2 is left out: loops take 4.0 times longer"));
-    assertThat(strict.nodes().available()).containsOnlyKeys("n1");
+    directory.reserve(RUN);
+    assertThat(directory.granted(RUN)).containsExactly("n1");
   }
 
   @ParameterizedTest
-  @CsvSource({"48, 1", "4096, 2"})
-  void shouldBeginOnlyASmallTrainingOnOneNode(int neurons, int expected) {
-    allocation.demand(List.of(new Demand(RUN, 0, new Footprint(neurons, 0, false, _ -> 0))));
-    join("n1");
-    join("n2");
-    allocation.request(RUN, probe("first"));
-    answer("n1");
-    assertThat(granted(answer("n2"))).hasSize(expected);
+  @CsvSource({"'', 0, 1", "'', 3, 3", "Ncells = 10000, 0, 3", "Ncells = 66000, 0, 4", "synaptic_delay = 5 ms, 0, 2"})
+  void shouldGiveATrainingTheNodesThatAreEstimatedToMakeItFaster(String parameters, int fixed, int expected, @TempDir Path data)
+      throws IOException {
+    Files.writeString(data.resolve("entrain.conf"), "seed = 1\n" + parameters);
+    Footprint estimated = Footprint.of(ConfigLoader.load(data), data);
+    directory = new SimulatedDirectory(new PlacementSettings(1, SECOND, SECOND, 0, false));
+    List.of("n1", "n2", "n3", "n4").forEach(directory::join);
+    directory.want(training(fixed, new Footprint(estimated.neurons(), 0, 0, false, _ -> 0, estimated.speed())));
+    directory.reserve(RUN);
+    assertThat(directory.granted(RUN)).hasSize(expected);
+  }
+
+  /** Says what a job uses, and returns the last offer that follows; null if there is none. */
+  private NodeProtocol.Offer use(String run, NodeProtocol.Offer seen, Demand.Work work, String... used) {
+    directory.on(new NodeProtocol.Use(run, "/root/" + run, 0, seen == null ? 0 : seen.number(), work, Set.of(used), Map.of(), null));
+    return lastOffer(run);
+  }
+
+  private NodeProtocol.Offer lastOffer(String run) {
+    return (NodeProtocol.Offer) directory.answers(run).stream().filter(NodeProtocol.Offer.class::isInstance).reduce((_, last) -> last)
+        .orElse(null);
   }
 
   @Test
   void shouldGiveTasksNoNodeThatDoesNotSeeTheirDirectory() {
-    join("n1");
-    allocation.request(RUN, Demand.Work.ofTasks(5, "n1"), probe("first"));
-    join("n2");
-    join("n3");
-    assertThat(allocation.read("n2", "first", new Reading("probe", false, "", ""), now)).noneMatch(Effect.GrantOne.class::isInstance);
-    assertThat(answer("n3")).anyMatch(Effect.GrantOne.class::isInstance);
-    assertThat(allocation.drain("n3")).contains(new Effect.Answer<>(RUN, new NodeProtocol.Reclaimed("n3", "n3 is being drained")));
-    assertThat(allocation.resizeTasks(RUN, 5, List.of("n3"))).contains(new Effect.Dismiss<>(List.of("n3")));
+    answer("n2", MISSING);
+    List.of("n1", "n2", "n3").forEach(directory::join);
+    directory.want(job(RUN, 0));
+    assertThat(use(RUN, null, Demand.Work.ofTasks(5, "n1"), "n1").nodes()).extracting(Member::name).containsExactly("n1", "n3");
+  }
+
+  @Test
+  void shouldDismissANodeOnlyWhenAJobHasSeenThatItIsNoLongerOffered() {
+    List.of("n1", "n2").forEach(directory::join);
+    directory.want(job(RUN, 0));
+    Demand.Work tasks = Demand.Work.ofTasks(5, "n1");
+    NodeProtocol.Offer both = use(RUN, null, tasks, "n1");
+    directory.on(new NodeDirectory.Drain("n2", null));
+    NodeProtocol.Offer reclaiming = use(RUN, both, tasks, "n1", "n2");
+    assertThat(reclaiming.reclaimed()).containsExactly(Map.entry("n2", new NodeProtocol.Changed("n2 is being drained", Cause.PREEMPTED)));
+    assertThat(directory.take(Effect.Dismiss.class)).isEmpty();
+    use(RUN, reclaiming, tasks, "n1");
+    assertThat(directory.take(Effect.Dismiss.class)).hasSize(1);
+  }
+
+  @Test
+  void shouldTakeTheNodeOfTheFirstProcessOfAJobLast() {
+    List.of("n1", "n2").forEach(directory::join);
+    directory.want(job(RUN, 0));
+    use(RUN, null, Demand.Work.ofTasks(5, "n1"), "n1", "n2");
+    directory.want(job("urgent", 0), job(RUN, 0));
+    assertThat(lastOffer(RUN).reclaimed()).containsOnlyKeys("n2");
+  }
+
+  @Test
+  void shouldBeginAJobOfAFixedSizeOnlyWhenItHasAllItsNodes() {
+    directory.join("n1");
+    directory.want(job(RUN, 2));
+    assertThat(use(RUN, null, Demand.Work.ofProcess("")).nodes()).isEmpty();
+    directory.join("n2");
+    assertThat(directory.granted(RUN)).containsExactly("n1", "n2");
+  }
+
+  /** The job is still in the queue when it releases its nodes. */
+  @Test
+  void shouldNotTakeTheNodeOfAnotherJobWhenOneOfAFixedSizeEnds() {
+    List.of("n1", "n2").forEach(directory::join);
+    directory.want(job(RUN, 2), job("later", 0));
+    use(RUN, null, Demand.Work.ofTasks(5, "n1"), "n1");
+    NodeProtocol.Offer offer = use("later", null, Demand.Work.ofProcess(""));
+    assertThat(offer.nodes()).extracting(Member::name).containsExactly("n2");
+    use("later", offer, Demand.Work.ofProcess("n2"), "n2");
+    directory.on(new NodeProtocol.Release(RUN));
+    assertThat(directory.answers("later")).isEmpty();
+  }
+
+  @Test
+  void shouldFailAJobThatHasLeftOutAllNodes() {
+    directory.join("n1");
+    directory.want(job(RUN, 0));
+    directory.on(new NodeProtocol.Use(RUN, "/root/run", 0, 0, Demand.Work.ofTasks(1, ""), Set.of(), Map.of("n1", "it fails"), null));
+    assertThat(directory.answers(RUN))
+        .containsExactly(new NodeProtocol.Unusable(new Failure(FailureKind.BAD_INPUT, "n1 is left out: it fails", null)));
   }
 }

@@ -6,6 +6,7 @@ import io.entrain.cluster.placement.NodePlan.Need;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodePlanTest {
@@ -15,7 +16,7 @@ class NodePlanTest {
     for (int neurons : fitting) {
       room.put("n" + (room.size() + 1), neurons);
     }
-    return new Need(run, nodes, 100, room, Integer.MAX_VALUE);
+    return new Need(run, nodes, 100, room, Integer.MAX_VALUE, false, Set.of(), "");
   }
 
   /** A run that fits on each of four nodes. */

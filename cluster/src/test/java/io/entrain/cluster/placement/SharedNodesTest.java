@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Lets simulated runs share the nodes of a {@link NodeAllocation}, while runs are submitted, paused and interrupted, nodes come and go, and
- * the leading node changes. Answers, timers and the steps of runs happen in a random order. The managers are the names of their nodes.
+ * the leading node changes. Answers, timers and the steps of runs happen in a random order.
  */
 class SharedNodesTest {
   private static final int NODES = 5;
@@ -29,9 +28,8 @@ class SharedNodesTest {
   private final List<Run> queue = new ArrayList<>();
   /** Messages and timers that are under way. */
   private final List<Runnable> pending = new ArrayList<>();
-  private final Set<MembershipProbe> files = new HashSet<>();
   private Random random;
-  private NodeAllocation<String> allocation;
+  private SimulatedDirectory directory;
   private boolean faulty;
   private int numbers;
   private int completed;
@@ -43,6 +41,7 @@ class SharedNodesTest {
     boolean supervised;
     boolean paused;
     boolean told;
+    boolean asking;
 
     Run(Demand demand, int loops) {
       this.demand = demand;
@@ -72,7 +71,6 @@ class SharedNodesTest {
         step();
       }
       assertThat(queue).as("runs that starve").isEmpty();
-      assertThat(files).as("files of probes").isEmpty();
     }
     assertThat(completed).isGreaterThan(100);
   }
@@ -117,10 +115,16 @@ class SharedNodesTest {
 
   /** Delivers a message, or lets a run complete a loop. */
   private void step() {
+    for (Effect.Dismiss dismissal : directory.take(Effect.Dismiss.class)) {
+      String node = dismissal.node().name();
+      assertThat(isHeld(node)).isFalse();
+      assertThat(draining).contains(node);
+      leave(node);
+    }
     if (!pending.isEmpty() && random.nextInt(4) > 0) {
       pending.remove(random.nextInt(4) == 0 ? random.nextInt(pending.size()) : 0).run();
-    } else if (random.nextInt(50) == 0) {
-      perform(allocation.testWriting());
+    } else if (random.nextInt(10) == 0) {
+      directory.pass(Duration.ofSeconds(1));
     } else if (!queue.isEmpty()) {
       Run run = queue.get(random.nextInt(queue.size()));
       if (!run.held.isEmpty()) {
@@ -137,7 +141,7 @@ class SharedNodesTest {
       queue.remove(run);
       release(run);
       demand();
-      perform(allocation.end(run.id()));
+      directory.on(new NodeDirectory.RunEnded(run.id()));
     } else if (run.told || run.paused) {
       restart(run);
     }
@@ -163,9 +167,9 @@ class SharedNodesTest {
       restart(run);
     } else if (kind < 13) {
       leave(node);
-    } else if (kind < 14 && joined.contains(node) && allocation.nodes().get(node) != null) {
+    } else if (kind < 14 && joined.contains(node) && directory.allocation.nodes().isKnown(node)) {
       draining.add(node);
-      perform(allocation.drain(node));
+      directory.on(new NodeDirectory.Drain(node, null));
     } else if (kind < 22 && !joined.contains(node)) {
       join(node);
     } else if (kind == 22) {
@@ -175,59 +179,55 @@ class SharedNodesTest {
 
   /** The new leading node knows only the queue, and learns of the nodes one by one. */
   private void changeLeader() {
-    allocation = new NodeAllocation<>("leader:1", new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0, Duration.ZERO), "/root");
+    directory = new SimulatedDirectory();
+    directory.readings = (_, _) -> new Reading("probe", true, "", faulty && random.nextInt(20) == 0 ? "cannot write" : "");
+    directory.connect(
+        (_, message) -> pending.add(message), this::onAnswer,
+        schedule -> schedule.placed().forEach(run -> pending.add(() -> find(run).ifPresent(this::supervise))));
     pending.clear();
-    files.clear();
     draining.clear();
     queue.forEach(run -> run.held.clear());
-    joined.forEach(node -> perform(allocation.up(node + ":1")));
-    perform(allocation.register(joined));
+    joined.forEach(directory::join);
     demand();
     queue.stream().filter(run -> run.supervised).forEach(this::restart);
   }
 
   private void join(String node) {
     joined.add(node);
-    perform(allocation.up(node + ":1"));
-    perform(allocation.register(joined));
+    directory.join(node);
   }
 
   private void leave(String node) {
     joined.remove(node);
     draining.remove(node);
-    perform(allocation.removed(node + ":1"));
-    perform(allocation.register(joined));
+    directory.lose(node);
   }
 
   private Run submit(int nodes, int loops) {
-    Run run = new Run(new Demand("run" + ++numbers, nodes, Footprint.UNKNOWN), loops);
+    Run run = new Run(new Demand("run" + ++numbers, nodes, Demand.Work.ofShards(Footprint.UNKNOWN, ""), false), loops);
     queue.add(run);
     demand();
     return run;
   }
 
   private void demand() {
-    List<Run> resumed = queue.stream().filter(run -> !run.paused && run.supervised && isIdle(run)).toList();
-    perform(allocation.demand(queue.stream().filter(run -> !run.paused).map(run -> run.demand).toList()));
+    List<Run> resumed = queue.stream().filter(run -> !run.paused && run.supervised && !run.asking).toList();
+    directory.want(queue.stream().filter(run -> !run.paused).map(run -> run.demand).toArray(Demand[]::new));
     resumed.forEach(this::restart);
-  }
-
-  private boolean isIdle(Run run) {
-    return allocation.leases().find(run.id()).filter(lease -> lease.phase == Lease.Phase.IDLE).isPresent();
   }
 
   private void release(Run run) {
     run.held.clear();
     run.told = false;
-    perform(allocation.release(run.id()));
+    run.asking = false;
+    directory.on(new NodeProtocol.Release(run.id()));
   }
 
   /** Ends the epoch of a run, and begins the next one unless it is paused. */
   private void restart(Run run) {
     release(run);
-    MembershipProbe probe = new MembershipProbe("/root/" + run.id(), "probe" + ++numbers, Duration.ZERO);
-    files.add(probe);
-    perform(allocation.request(run.id(), probe));
+    run.asking = true;
+    directory.reserve(run.id());
     if (run.paused) {
       release(run);
     }
@@ -237,66 +237,13 @@ class SharedNodesTest {
     return queue.stream().filter(run -> run.id().equals(id)).findFirst();
   }
 
-  /** Lets a node answer later, if it is still there. */
-  private void answer(String node, Supplier<List<Effect<String>>> answer) {
-    pending.add(() -> perform(joined.contains(node) ? answer.get() : List.of()));
-  }
-
-  private void describe(String node) {
-    answer(node, () -> allocation.described(NodeAllocationTest.facts(node), node, Duration.ZERO));
-  }
-
-  private String problem() {
-    return faulty && random.nextInt(20) == 0 ? "cannot write" : "";
-  }
-
-  private void perform(List<Effect<String>> effects) {
-    effects.forEach(this::perform);
-  }
-
-  private void perform(Effect<String> effect) {
-    switch (effect) {
-      case Effect.Describe(List<String> nodes) -> nodes.forEach(this::describe);
-      case Effect.Ask(String run, MembershipProbe probe, List<String> nodes) -> {
-        assertThat(files).contains(probe);
-        assertThat(nodes).noneMatch(draining::contains);
-        for (String node : nodes) {
-          describe(node);
-          answer(node, () -> allocation.read(node, probe.nonce(), new Reading("probe", true, "", problem()), Duration.ZERO));
-        }
-        startTimer(run, "probe", () -> allocation.timeout(run, Duration.ZERO));
-      }
-      case Effect.EndProbe(String _, MembershipProbe probe) -> assertThat(files.remove(probe)).isTrue();
-      case Effect.Grant(String run, List<NodeTable.Node<String>> nodes) ->
-          grant(find(run).orElseThrow(), nodes.stream().map(NodeTable.Node::manager).toList());
-      case Effect.GrantOne<String> _ -> throw new AssertionError("no run has tasks");
-      case Effect.Answer(String run, NodeProtocol.Changed _) -> find(run).orElseThrow().told = true;
-      case Effect.Answer(String run, NodeProtocol.Unusable _) -> pending.add(() -> find(run).ifPresent(this::restart));
-      case Effect.Answer<String> _,Effect.HandOver<String> _ -> {}
-      case Effect.RebalanceLater(String run) -> startTimer(run, "rebalance", () -> allocation.rebalance(run));
-      case Effect.TestWriting(String run, String directory, List<String> nodes) -> {
-        nodes.forEach(node -> answer(node, () -> allocation.writingTested(node, directory, problem())));
-        startTimer(run, "writing", () -> allocation.writingTimeout(run));
-      }
-      case Effect.Dismiss(List<String> nodes) -> {
-        assertThat(nodes).isSubsetOf(draining).noneMatch(this::isHeld);
-        nodes.forEach(node -> pending.add(() -> leave(node)));
-      }
-      case Effect.Report(Schedule schedule) -> schedule.placed().forEach(run -> pending.add(() -> find(run).ifPresent(this::supervise)));
+  private void onAnswer(String run, NodeProtocol.Answer answer) {
+    switch (answer) {
+      case NodeProtocol.Reserved(List<Member> nodes) -> grant(find(run).orElseThrow(), nodes.stream().map(Member::name).toList());
+      case NodeProtocol.Changed _ -> find(run).orElseThrow().told = true;
+      case NodeProtocol.Unusable _ -> pending.add(() -> find(run).ifPresent(this::restart));
+      default -> {}
     }
-  }
-
-  /** A timer replaces the earlier one of its run with the same name. */
-  private record Timer(String key, Runnable action) implements Runnable {
-    @Override
-    public void run() {
-      action.run();
-    }
-  }
-
-  private void startTimer(String run, String name, Supplier<List<Effect<String>>> expiry) {
-    pending.removeIf(other -> other instanceof Timer timer && timer.key().equals(run + name));
-    pending.add(new Timer(run + name, () -> perform(expiry.get())));
   }
 
   private void supervise(Run run) {

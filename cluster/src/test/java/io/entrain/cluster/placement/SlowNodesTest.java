@@ -10,7 +10,7 @@ class SlowNodesTest {
 
   private void loops(int count, double seconds, Map<String, Double> waited) {
     for (int loop = 0; loop < count; loop++) {
-      nodes.add(new LoopWaits(seconds, waited, 0));
+      nodes.add(seconds, waited);
     }
   }
 

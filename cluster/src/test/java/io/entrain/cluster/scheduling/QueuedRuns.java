@@ -23,7 +23,7 @@ final class QueuedRuns {
   private QueuedRuns() {}
 
   static RunQueue queue(Path root) {
-    PlacementSettings placement = new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofSeconds(1), 0, Duration.ZERO);
+    PlacementSettings placement = new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofSeconds(1), 0, true);
     return new RunQueue(new SchedulerSettings(root, root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), _ -> false));
   }
 

@@ -1,7 +1,17 @@
-package io.entrain.cluster.placement;
+package io.entrain.cluster.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import io.entrain.cluster.placement.Demand;
+import io.entrain.cluster.placement.FairOrder;
+import io.entrain.cluster.placement.Member;
+import io.entrain.cluster.placement.NodeDirectory;
+import io.entrain.cluster.placement.NodeProtocol;
+import io.entrain.cluster.placement.SimulatedDirectory;
+import io.entrain.cluster.protocol.JobProtocol;
+import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRequest;
@@ -9,17 +19,18 @@ import io.entrain.cluster.run.Samples;
 import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunRegistry.RunStatus;
-import io.entrain.cluster.run.store.SharedDirectoryProbe.Reading;
+import io.entrain.cluster.training.JobSupervisor.Effect;
+import io.entrain.job.task.TaskKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -31,16 +42,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates {@link FairOrder}, {@link NodeAllocation} and the {@link TaskQueue} of each job together, while jobs of several owners arrive
+ * Simulates {@link FairOrder}, the directory of nodes and the {@link JobWorkers} of each job together, while jobs of several owners arrive
  * and nodes are lost. Messages between two parties keep their order, but those of different parties cross at random.
  */
 class TaskSchedulingTest {
   private static final int NODES = 64;
   private static final int TASKS = 1000;
   private static final List<String> OWNERS = List.of("a", "a", "a", "b", "c", "d");
+  private static final RetryPolicy AT_ONCE = new RetryPolicy(Duration.ZERO, 1, Duration.ZERO, Duration.ZERO, 0, TASKS);
 
-  private final NodeAllocation<String> allocation =
-      new NodeAllocation<>("leader:1", new PlacementSettings(1, Duration.ZERO, Duration.ZERO, 0, Duration.ZERO), "/root");
+  private final SimulatedDirectory directory = new SimulatedDirectory();
+  private final ActorRef<JobProtocol.Command> anyHost = TestInbox.<JobProtocol.Command>create().getRef();
   private final Set<String> nodes = new TreeSet<>();
   /** The job that has a process on each node. */
   private final Map<String, Study> processes = new TreeMap<>();
@@ -57,86 +69,83 @@ class TaskSchedulingTest {
   private final class Study {
     final RunEntry entry;
     final String id;
-    final TaskQueue queue;
     final Set<Integer> open;
-    final Map<Integer, String> running = new TreeMap<>();
+    final JobWorkers workers = new JobWorkers(this::perform);
+    final Set<JobWorker> stopped = new HashSet<>();
     boolean supervised;
-    int requested;
 
     Study(String owner, int tasks) {
       id = "job" + submitted;
       RunRequest request = new RunRequest(new SubmitKey(id), id, null, Samples.options(1), 0, owner);
       entry = new RunEntry(new RunId(id), request, submitted, Instant.ofEpochSecond(clock));
       open = IntStream.range(0, tasks).boxed().collect(Collectors.toSet());
-      queue = new TaskQueue(open, random.nextInt(1, 4));
     }
 
-    void request(Demand.Work work) {
-      requested = work.usefulNodes();
-      MembershipProbe probe = new MembershipProbe("/root/" + id, id + work.tasks(), Duration.ZERO);
-      send("from " + id, () -> perform(allocation.request(id, work, probe)));
-    }
-
-    void supervise() {
-      if (!supervised) {
-        supervised = true;
-        request(Demand.Work.ONE_PROCESS);
+    void perform(Effect effect) {
+      switch (effect) {
+        case Effect.Use use -> send("from " + id, () -> {
+          if (active.containsKey(id)) {
+            directory.on(new NodeProtocol.Use(id, id, use.stage(), use.seenOffer(), use.work(), use.used(), use.leftOut(), null));
+          }
+        });
+        case Effect.Start(int number, Member node, boolean _) -> {
+          assertThat(processes.put(node.name(), this)).as("another job on %s", node.name()).isNull();
+          send(node.name(), () -> workers.find(number).ifPresent(this::ready));
+        }
+        case Effect.Tell(var _, JobProtocol.RunTask task) -> assertThat(open).contains(task.task());
+        case Effect.Tell(var _, JobProtocol.Done _) -> send("from " + id, this::end);
+        default -> {}
       }
     }
 
-    boolean start(String node) {
-      boolean needed = queue.offer(node);
-      if (needed) {
-        assertThat(processes.put(node, this)).as("another job on %s", node).isNull();
-        queue.ready(node, 1);
+    void ready(JobWorker worker) {
+      worker.started(anyHost);
+      worker.slots = 1;
+      if (workers.first().isPresent() && !worker.isStopping()) {
+        JobProtocol.Ready call = new JobProtocol.Ready(0, TaskKind.NETWORKS, "", open.size(), List.copyOf(open), random.nextInt(1, 4), 1);
+        workers.beginTasks(new TaskQueue(call, AT_ONCE, _ -> {}));
       }
-      return needed;
+      reconcile();
     }
 
-    void stop(String node) {
-      send(node, () -> endProcess(node));
+    void reconcile() {
+      workers.reconcile(Duration.ofMinutes(clock));
+      workers.all().stream().filter(worker -> worker.isStopping() && stopped.add(worker))
+          .forEach(worker -> send(worker.node.name(), () -> endProcess(worker)));
+      assertThat(running()).doesNotHaveDuplicates();
     }
 
-    void endProcess(String node) {
-      processes.remove(node);
-      interrupted += running.values().remove(node) ? 1 : 0;
-      queue.remove(node);
-      dispatch(List.of(node));
+    void endProcess(JobWorker worker) {
+      processes.remove(worker.node.name());
+      interrupted += worker.tasks.size();
+      workers.onEnded(worker, null, Duration.ofMinutes(clock));
+      reconcile();
+    }
+
+    JobWorker on(String node) {
+      return workers.all().stream().filter(worker -> worker.node.name().equals(node)).findFirst().orElseThrow();
+    }
+
+    List<Integer> running() {
+      return workers.all().stream().flatMap(worker -> worker.tasks.stream()).toList();
     }
 
     void finishTask(String node) {
-      int task = queue.tasksOf(node).getFirst();
+      int task = on(node).tasks.iterator().next();
       open.remove(task);
-      running.remove(task);
       finished++;
-      queue.finish(node, task);
-      dispatch(List.of());
+      workers.tasks().orElseThrow().onEnded(on(node), new JobProtocol.TaskEnded(0, task, "", true, null), Duration.ZERO);
+      reconcile();
     }
 
-    void dispatch(List<String> returned) {
-      for (TaskQueue.Order order : queue.dispatch(Duration.ZERO)) {
-        switch (order) {
-          case TaskQueue.Run run -> assertThat(open.contains(run.task()) && running.put(run.task(), run.node()) == null)
-              .as("%s is neither finished nor running", run).isTrue();
-          case TaskQueue.Dismiss(String node) -> stop(node);
-          case TaskQueue.Collect(String node) -> end(node);
-        }
-      }
-      int wanted = queue.wantedNodes();
-      if (wanted != requested || !returned.isEmpty()) {
-        requested = wanted;
-        send("from " + id, () -> perform(allocation.resizeTasks(id, wanted, returned)));
-      }
-    }
-
-    private void end(String node) {
+    private void end() {
       assertThat(open).isEmpty();
-      processes.remove(node);
+      processes.values().remove(this);
       active.remove(id);
       Instant now = Instant.ofEpochSecond(clock);
       ended.add(new RunStatus(entry, entry.queued().after(RunCommand.START, now).after(RunCommand.COMPLETE, now)));
       demand();
-      perform(allocation.end(id));
+      directory.on(new NodeDirectory.RunEnded(id));
     }
   }
 
@@ -175,15 +184,28 @@ class TaskSchedulingTest {
       Study newcomer = submit(owner, 200);
       demand();
       settle();
-      assertThat(newcomer.running).hasSize(NODES / active.size());
-      assertThat(interrupted).isEqualTo(active.size() == 1 ? 0 : newcomer.running.size());
+      assertThat(newcomer.running()).hasSize(NODES / active.size());
+      assertThat(interrupted).isEqualTo(active.size() == 1 ? 0 : newcomer.running().size());
     }
   }
 
   private void begin(long seed) {
     random = new Random(seed);
+    directory.connect(this::send, this::onAnswer, schedule -> schedule.placed().forEach(run -> tell(run, job -> {
+      if (!job.supervised) {
+        job.supervised = true;
+        job.reconcile();
+      }
+    })));
     IntStream.range(0, NODES).forEach(node -> join("n" + node));
     settle();
+  }
+
+  private void onAnswer(String run, NodeProtocol.Answer answer) {
+    tell(run, job -> {
+      assertThat(job.workers.onOffer((NodeProtocol.Offer) answer)).as("why a first process gives up").isEmpty();
+      job.reconcile();
+    });
   }
 
   /** Delivers all messages, and checks the state that follows. */
@@ -197,7 +219,7 @@ class TaskSchedulingTest {
       message.run();
     }
     int open = active.values().stream().mapToInt(job -> job.open.size()).sum();
-    assertThat(active.values().stream().mapToInt(job -> job.running.size()).sum()).as("running tasks in step %d", clock)
+    assertThat(active.values().stream().mapToInt(job -> job.running().size()).sum()).as("running tasks in step %d", clock)
         .isEqualTo(Math.min(open, nodes.size()));
     assertThat(owners(processes.values())).as("owners with a node").isEqualTo(owners(active.values()));
   }
@@ -215,26 +237,21 @@ class TaskSchedulingTest {
 
   private void demand() {
     List<RunEntry> order = FairOrder.of(active.values().stream().map(job -> job.entry).toList(), ended);
-    perform(allocation.demand(order.stream().map(run -> new Demand(run.id().value(), 0, Demand.Work.ONE_PROCESS, false)).toList()));
+    directory.want(order.stream().map(run -> new Demand(run.id().value(), 0, Demand.Work.ofProcess(""), false)).toArray(Demand[]::new));
   }
 
   private void join(String node) {
     nodes.add(node);
-    perform(allocation.up(node + ":1"));
-    describe(node);
-  }
-
-  private void describe(String node) {
-    perform(allocation.described(NodeAllocationTest.facts(node), node, Duration.ZERO));
+    directory.join(node);
   }
 
   private void lose(String node) {
     nodes.remove(node);
-    perform(allocation.register(nodes));
-    perform(allocation.removed(node + ":1"));
+    directory.lose(node);
     Study job = processes.get(node);
-    if (job != null && job.queue.stop(node)) {
-      job.stop(node);
+    if (job != null) {
+      JobWorker worker = job.on(node);
+      send(node, () -> job.endProcess(worker));
     }
   }
 
@@ -244,34 +261,5 @@ class TaskSchedulingTest {
 
   private void tell(String run, Consumer<Study> message) {
     send(run, () -> Optional.ofNullable(active.get(run)).ifPresent(message));
-  }
-
-  private void perform(List<Effect<String>> effects) {
-    for (Effect<String> effect : effects) {
-      switch (effect) {
-        case Effect.Report(Schedule schedule) ->
-            schedule.placed().stream().map(active::get).filter(Objects::nonNull).forEach(Study::supervise);
-        case Effect.Ask(String _, MembershipProbe probe, List<String> asked) -> asked.forEach(node -> send(node, () -> {
-          describe(node);
-          perform(allocation.read(node, probe.nonce(), new Reading("probe", true, "", ""), Duration.ZERO));
-        }));
-        case Effect.Grant(String run, var granted) -> tell(run, job -> {
-          job.start(granted.getFirst().manager());
-          job.request(Demand.Work.ofTasks(job.queue.wantedNodes(), granted.getFirst().manager()));
-        });
-        case Effect.GrantOne(String run, var node) ->
-            tell(run, job -> job.dispatch(job.start(node.manager()) ? List.of() : List.of(node.manager())));
-        case Effect.Answer(String run, NodeProtocol.Planned(int count)) -> tell(run, job -> {
-          job.queue.plan(count);
-          job.dispatch(List.of());
-        });
-        case Effect.Answer(String run, NodeProtocol.Reclaimed(String node, String _)) -> tell(run, job -> {
-          if (job.queue.stop(node)) {
-            job.stop(node);
-          }
-        });
-        default -> {} // timers and files, which these nodes do not need
-      }
-    }
   }
 }
