@@ -34,7 +34,8 @@ class FailureKindTest {
     assertThat(FailureKind.of(new IllegalStateException("never"))).isEqualTo(FailureKind.DEFECT);
     assertThat(FailureKind.values()).filteredOn(FailureKind::retried)
         .containsExactly(
-            FailureKind.STORAGE_UNREACHABLE, FailureKind.OCCUPIED, FailureKind.HANDED_OVER, FailureKind.DEVICE, FailureKind.LOSS);
+            FailureKind.STORAGE_UNREACHABLE, FailureKind.OCCUPIED, FailureKind.HANDED_OVER, FailureKind.DEVICE, FailureKind.PROCESS_LOST,
+            FailureKind.LOSS);
   }
 
   @Test
