@@ -21,6 +21,7 @@ import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import io.entrain.cluster.shard.NodeManager;
 import io.entrain.files.DataFileException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -176,6 +177,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         requesters.remove(run);
         endCheck(run);
       }
+      case Checked(ShardProtocol.Probed answer) when !answer.reading().found() -> restoreCheck(answer.nonce());
       case Drain drain -> reply(drain.replyTo(), new ControlProtocol.Draining(drain.node()));
       default -> {}
     }
@@ -197,6 +199,19 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
     if (!checked.containsKey(owner)) {
       SharedDirectoryProbe.write(directory, NodeCheck.nonceOf(owner));
       checked.put(owner, directory);
+    }
+  }
+
+  /** An earlier leading node that ends late removes the file of a run, which has the same name for all leading nodes. */
+  private void restoreCheck(String nonce) {
+    try {
+      checked.forEach((owner, directory) -> {
+        if (NodeCheck.nonceOf(owner).equals(nonce) && Files.isDirectory(directory)) {
+          SharedDirectoryProbe.write(directory, nonce);
+        }
+      });
+    } catch (DataFileException e) {
+      getContext().getLog().warn("the probe file could not be written again", e);
     }
   }
 
