@@ -148,7 +148,9 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
         }
       }
       case Tick tick -> {
-        hasNews &= tick != Tick.AFTER_NEWS;
+        if (tick == Tick.AFTER_NEWS) {
+          hasNews = false;
+        }
         allocation.reconcile(Duration.ofNanos(System.nanoTime())).forEach(this::perform);
         reportProblems();
       }

@@ -226,7 +226,9 @@ final class JobLeader {
     switch (report) {
       case JobProtocol.Started started -> {
         worker.started(started.host());
-        report(new TrainingEvent.JobStarted("the job", worker.node.name()));
+        if (shards == null) { // otherwise its step has ended without it
+          report(new TrainingEvent.JobStarted("the job", worker.node.name()));
+        }
         if (canChange(RunCommand.START)) {
           change(RunCommand.START, "", Cause.PROGRESS);
         }
