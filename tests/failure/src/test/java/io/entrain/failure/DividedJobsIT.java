@@ -2,6 +2,8 @@ package io.entrain.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.files.Directories;
+import io.entrain.training.RemoteTrials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,16 +11,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests a pooled fit whose sessions and trials three nodes share, and of which one is killed. */
+/** Tests jobs whose sessions and trials three nodes share, while nodes and processes fail. */
 @Tag("slow")
 class DividedJobsIT {
   private static final int SESSIONS = 8;
   private static final String DESIGN = "-Dentrain.fit.design=min_subnetwork_neurons=10,max_test_trials=60";
   private static final List<String> FIT = List.of("fit", Laptop.RECORDING, "--seed", "3", "-n", "2");
+  private static final String MANY_TRIALS = "3000";
   private static final Pattern CALIBRATION = Pattern.compile("calibrating \\((day\\d)\\) has started on (node\\d)");
 
   @TempDir
@@ -58,5 +63,45 @@ class DividedJobsIT {
       laptop.run(FIT, "local");
       laptop.assertSameResults("divided", "local");
     }
+  }
+
+  @Test
+  @ExtendWith(ThreeNodes.class)
+  void shouldPerturbAsInOneProcessAlthoughFurtherProcessesAreKilledAndHang(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    laptop.run(Laptop.FIT, "divided");
+    String run = Laptop.idOf(laptop.run(Laptop.PERTURB, "divided", "-n", MANY_TRIALS, "--submit", "--nodes", "3"));
+    Patience.await("three processes").until(() -> cluster.nodes().stream().allMatch(NodeProcess::hasJob));
+    cluster.node(2).signalJob("KILL");
+    awaitResultOfFurtherProcess(cluster.root().resolve("divided"));
+    cluster.node(2).signalJob("STOP");
+    cluster.node(3).signalJob("STOP");
+
+    assertThat(cluster.awaitState(run, "completed", "failed").path("state").asText()).as(cluster.events(run)).isEqualTo("completed");
+    assertThat(cluster.events(run)).contains("the process of the job on node2 was killed, probably", "was killed, because it hung");
+    laptop.entrain("fetch", "divided", "--to", "fetched");
+    laptop.run(Laptop.PERTURB, "divided", "-n", MANY_TRIALS);
+    laptop.assertSameResults("fetched", "divided");
+  }
+
+  @Test
+  @ExtendWith(ThreeNodes.class)
+  void shouldLeaveNoFilesOfTheTasksOfACancelledJob(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    laptop.run(Laptop.FIT, "cancelled");
+    String run = Laptop.idOf(laptop.run(Laptop.PERTURB, "cancelled", "-n", "200000", "--submit", "--nodes", "3"));
+    Path directory = cluster.root().resolve("cancelled");
+    awaitResultOfFurtherProcess(directory);
+    cluster.operate(run, "cancel", "cancelled");
+    Patience.await("the end of all processes").until(() -> cluster.nodes().stream().noneMatch(NodeProcess::hasJob));
+    Patience.await("the removal")
+        .until(() -> Directories.names(directory).stream().noneMatch(name -> name.startsWith(RemoteTrials.FOLDER)));
+  }
+
+  private static void awaitResultOfFurtherProcess(Path directory) {
+    Path trials = directory.resolve(RemoteTrials.FOLDER);
+    Patience.await("a result of a further process").until(
+        () -> Directories.names(trials).stream().flatMap(batch -> Directories.names(trials.resolve(batch)).stream())
+            .anyMatch(name -> name.startsWith("result-")));
   }
 }

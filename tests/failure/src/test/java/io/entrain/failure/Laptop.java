@@ -97,9 +97,9 @@ final class Laptop {
   }
 
   /** Submits one of the commands of this class, and returns the id of its run. The name of the directory is its key. */
-  String submit(List<String> command, String directory, int priority) {
-    String answer = run(command, directory, "--submit", "--key", command.getFirst() + "-" + directory, "--priority", "" + priority);
-    return idOf(answer);
+  String submit(List<String> command, String directory, int priority, String... options) {
+    Stream<String> submission = Stream.of("--submit", "--key", command.getFirst() + "-" + directory, "--priority", "" + priority);
+    return idOf(run(command, directory, Stream.concat(submission, Stream.of(options)).toArray(String[]::new)));
   }
 
   /** The id of the run in the output of a submission. */

@@ -168,6 +168,10 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
+  boolean hasJob() {
+    return process.children().findAny().isPresent();
+  }
+
   /** Sends a signal to the process of the job of this node. */
   void signalJob(String signal) {
     process.children().forEach(job -> signal(job, signal));

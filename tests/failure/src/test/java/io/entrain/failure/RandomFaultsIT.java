@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A long test with random failures: nodes are killed, suspended, slowed down and terminated, alone and together; others with another token,
  * a read-only directory or too little memory try to join; and the connections of actors, spikes and clients are reset, or dropped in
  * silence. One run lasts for the whole test, and shares the nodes with short runs of different sizes and priorities, and with fits, tests,
- * perturbations and cross-validations. Run it manually with
+ * perturbations and cross-validations, which are often divided, and whose processes are killed or hang. Run it manually with
  * {@code mvn verify -Dtest=none -Dit.test=RandomFaultsIT -Dentrain.soak.minutes=30}.
  */
 @EnabledIfSystemProperty(named = "entrain.soak.minutes", matches = "\\d+")
@@ -89,6 +89,12 @@ class RandomFaultsIT {
           resetNodes(random);
         } else {
           injectFault(cluster, random, folder);
+        }
+        if (random.nextInt(3) == 0) {
+          NodeProcess target = cluster.node(random.nextInt(1, 4));
+          String signal = random.nextBoolean() ? "KILL" : "STOP";
+          print("send " + signal + " to the process of the job on " + target.name());
+          target.signalJob(signal);
         }
         if (++faults % 3 == 0) {
           dropConnection(random);

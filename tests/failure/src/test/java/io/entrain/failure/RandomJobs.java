@@ -35,7 +35,8 @@ final class RandomJobs {
 
   private void submitNext() {
     List<String> step = STEPS.get(runs.size() % STEPS.size());
-    runs.add(laptop.submit(step, directory(step, directory(runs.size())), random.nextInt(2)));
+    String[] nodes = random.nextBoolean() ? new String[] {"--nodes", "2"} : new String[0]; // divides even the steps of these small jobs
+    runs.add(laptop.submit(step, directory(step, directory(runs.size())), random.nextInt(2), nodes));
   }
 
   private static String directory(List<String> step, String fit) {
