@@ -8,7 +8,7 @@ import io.entrain.Entrain;
 import io.entrain.LearningCurve;
 import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.RunOptions;
-import io.entrain.cluster.training.ActorTrainer;
+import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;

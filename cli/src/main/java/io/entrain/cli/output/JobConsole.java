@@ -2,7 +2,7 @@ package io.entrain.cli.output;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.RunOptions;
-import io.entrain.cluster.training.ActorTrainer;
+import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;

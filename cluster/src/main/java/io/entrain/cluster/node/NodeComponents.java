@@ -8,7 +8,7 @@ import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeProcess;
-import io.entrain.cluster.scheduling.SchedulerSettings;
+import io.entrain.cluster.queue.SchedulerSettings;
 import io.entrain.cluster.security.Addresses;
 import io.entrain.cluster.shard.NodeHardware;
 import io.entrain.cluster.shard.ShardOpener;

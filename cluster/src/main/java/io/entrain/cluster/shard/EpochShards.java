@@ -12,7 +12,7 @@ import java.util.Map;
 public interface EpochShards extends AutoCloseable {
   int shards();
 
-  /** Whether GPUs simulate the shards. A {@link GpuWorker} then runs each of them. */
+  /** Whether GPUs simulate the shards. A {@code GpuWorker} then runs each of them. */
   boolean onGpus();
 
   /** Number of tasks; 0 unless the shards train. */

@@ -35,8 +35,8 @@ public final class NodeHardware {
   private final Map<Part, String> shortages = new ConcurrentHashMap<>();
 
   /** The number of neurons of a run that this node simulates. */
-  record Part(String run, int neurons) {
-    static Part of(EpochOrder order) {
+  public record Part(String run, int neurons) {
+    public static Part of(EpochOrder order) {
       return new Part(order.run(), order.own().range().size());
     }
   }
@@ -135,7 +135,7 @@ public final class NodeHardware {
   }
 
   /** Notes why a part has failed. If the GPUs had too little memory for it, they do not get it again. */
-  void failed(Part part, Failure failure) {
+  public void failed(Part part, Failure failure) {
     for (Throwable cause = failure.cause(); cause != null; cause = cause.getCause()) {
       if (cause instanceof DeviceFailedException device && device.isOutOfMemory()) {
         shortages.put(part, device.getMessage() + ".");

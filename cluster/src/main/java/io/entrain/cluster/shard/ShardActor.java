@@ -17,34 +17,34 @@ import io.entrain.training.PlannedLoop;
  * every update of the weights. So every shard needs its own thread and must be spawned on {@link #DISPATCHER}. After a failure, the actor
  * waits for its end: a checkpoint of the loop before may still be written.
  */
-class ShardActor extends AbstractBehavior<ShardActor.RunLoop> {
+public class ShardActor extends AbstractBehavior<ShardActor.RunLoop> {
   /** Name of the dispatcher with one thread per shard. */
-  static final String DISPATCHER = "entrain.shard-dispatcher";
+  public static final String DISPATCHER = "entrain.shard-dispatcher";
 
   private final EpochShards shards;
   private final int shard;
 
-  ShardActor(ActorContext<RunLoop> context, EpochShards shards, int shard) {
+  protected ShardActor(ActorContext<RunLoop> context, EpochShards shards, int shard) {
     super(context);
     this.shards = shards;
     this.shard = shard;
   }
 
   /** Runs a loop. All shards must get the same message. */
-  record RunLoop(PlannedLoop loop, ActorRef<LoopEnded> replyTo) {}
+  public record RunLoop(PlannedLoop loop, ActorRef<LoopEnded> replyTo) {}
 
   /** Result of a loop. */
-  sealed interface LoopEnded {
+  public sealed interface LoopEnded {
     int shard();
   }
 
-  record LoopCompleted(int shard, PartSummary summary) implements LoopEnded {}
+  public record LoopCompleted(int shard, PartSummary summary) implements LoopEnded {}
 
   /** The loop has failed. The state of the shard can no longer be used. */
-  record LoopFailed(int shard, Failure failure) implements LoopEnded {}
+  public record LoopFailed(int shard, Failure failure) implements LoopEnded {}
 
   /** Creates the actor for shard {@code shard}, from 0, of {@code shards}. */
-  static Behavior<RunLoop> create(EpochShards shards, int shard) {
+  public static Behavior<RunLoop> create(EpochShards shards, int shard) {
     return Behaviors.setup(context -> new ShardActor(context, shards, shard));
   }
 
@@ -57,7 +57,7 @@ class ShardActor extends AbstractBehavior<ShardActor.RunLoop> {
    * An actor can be stopped with a loop still in its mailbox, while the other shards have begun that loop and wait for this one. The host
    * cannot free them if it is being stopped itself, because it gets no message or signal until all its children have stopped.
    */
-  Behavior<RunLoop> onPostStop() {
+  protected Behavior<RunLoop> onPostStop() {
     shards.abort("shard " + (shard + 1) + " of this epoch has stopped");
     return this;
   }

@@ -1,4 +1,4 @@
-/** Internal. The actors that hold the shards of a node: ranges of neurons that are simulated in lockstep with those of the other nodes. */
+/** Internal. The actor of a shard: a range of neurons that is simulated in lockstep with all others. */
 @NullMarked
 package io.entrain.cluster.shard;
 

@@ -7,14 +7,14 @@ import io.entrain.simulation.PartitionFactory;
 import java.util.Optional;
 
 /** A backend that only counts its devices; processors simulate. */
-final class ListedDevices implements Backend {
+public final class ListedDevices implements Backend {
   /** Number of devices that work. */
-  int working;
+  public int working;
 
   /** Whether they can simulate every network. */
   boolean universal = true;
 
-  ListedDevices(int working) {
+  public ListedDevices(int working) {
     this.working = working;
   }
 

@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import io.entrain.cluster.SmallNetwork;
+import io.entrain.cluster.gpuworker.GpuWorker;
 import io.entrain.cluster.protocol.EpochKind;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.NodeShare;

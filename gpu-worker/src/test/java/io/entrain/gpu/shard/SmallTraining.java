@@ -2,7 +2,7 @@ package io.entrain.gpu.shard;
 
 import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
-import io.entrain.cluster.training.ActorTrainer;
+import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.initialisation.InitOptions;
 import io.entrain.parallel.ProgressListener;
 import io.entrain.simulation.Backend;
