@@ -86,7 +86,7 @@ rem Succeeds if no source is newer than the build. Uses PowerShell, because batc
 :up_to_date
 if not exist "%JAR%" exit /b 1
 if not exist "%BUILT%" exit /b 1
-set "CHECK=$modules = 'config', 'hdf5', 'engine', 'recordings', 'training', 'evaluation', 'fit', 'analysis', 'api', 'gpu-worker', 'cluster', 'cli';"
+set "CHECK=$modules = 'config', 'hdf5', 'engine', 'recordings', 'training', 'perturbation', 'comparison', 'fit', 'analysis', 'request', 'result', 'job', 'gpu-worker', 'cluster', 'cli';"
 set "CHECK=%CHECK% $files = @('pom.xml') + ($modules | ForEach-Object { $_ + '\pom.xml' });"
 set "CHECK=%CHECK% $folders = $modules | ForEach-Object { $_ + '\src\main' };"
 set "CHECK=%CHECK% $built = (Get-Item -LiteralPath $env:BUILT).LastWriteTimeUtc;"

@@ -14,10 +14,13 @@
     <module>engine</module>
     <module>recordings</module>
     <module>training</module>
-    <module>evaluation</module>
+    <module>perturbation</module>
+    <module>comparison</module>
     <module>fit</module>
     <module>analysis</module>
-    <module>api</module>
+    <module>request</module>
+    <module>result</module>
+    <module>job</module>
     <module>cluster</module>
     <module>gpu-worker</module>
     <module>cli</module>
@@ -56,7 +59,7 @@
     <!-- "-DskipTests" skips the long tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Skips only those of api and the modules below it, which .ci/run runs beside the others. -->
+    <!-- Skips only those of job and the modules below it, which .ci/run runs beside the others. -->
     <skipLibraryITs>${skipTests}</skipLibraryITs>
     <!-- A test that is chosen by name is in one of the modules that are built. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

@@ -274,7 +274,7 @@ up_to_date() {
   built=${jar%/*}/entrain.digest # is written last
   [ -f "$jar" ] && [ -f "$built" ] || return 1
   set -- "$sources/pom.xml"
-  for module in config hdf5 engine recordings training evaluation fit analysis api gpu-worker cluster cli; do
+  for module in config hdf5 engine recordings training perturbation comparison fit analysis request result job gpu-worker cluster cli; do
     set -- "$@" "$sources/$module/pom.xml" "$sources/$module/src/main"
   done
   [ -z "$(find "$@" -newer "$built" 2>/dev/null)" ]

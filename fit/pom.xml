@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.entrain</groupId>
-      <artifactId>entrain-evaluation</artifactId>
+      <artifactId>entrain-comparison</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

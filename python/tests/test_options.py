@@ -25,6 +25,7 @@ UNITS = 12
 
 # What differs between two runs with the same result.
 TIMES_AND_PLACES = ("seconds", "elapsed", "directory", "network")
+TIMES_OF_NODES = "shard-times.csv"
 
 
 class Case(NamedTuple):
@@ -59,12 +60,12 @@ CASES = {
         Case("fitted", dict(perturbations="scan.csv", ntrials=2, no_plot=True)),
     ],
     "init": [
-        Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="neuron > 16", connect="from.neuron != 3")),
+        Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="depth > 16", connect="from.depth != 3")),
         Case("plain", dict(wiring="synapses.csv", static_wiring="synapses.csv")),
-        Case("plain", dict(targets="tables.h5", dataset="currents", time_axis="first", rows="0:9", itasks="2", train_only="neuron < 20")),
+        Case("plain", dict(targets="tables.h5", dataset="currents", time_axis="first", rows="0:9", itasks="2", train_only="depth < 20")),
         Case("plain", dict(
             rates="tables.h5", dataset="rates", time_axis="first", rows="2:11", neuron_map="tables.h5:/columns", sigma="0.3",
-            keep_external_input=True, hold_out_neurons="25%", feedforward_rates="tables.h5:/inputs", set="LX = 4, Lffwd = 2")),
+            keep_external_input=True, hold_out_neurons="25%", feedforward_rates="tables.h5:/inputs", set="LX = 4")),
         Case(None, dict(rates="tables.h5", dataset="rates", time_axis="first", bin="20ms", inputs="cues", set="seed = 1"), dict(bin=0.02)),
         Case(None, dict(rates="plain.h5", fold=1, embed=True, set="seed = 1, Ncells = 200, pree = 0.2, learn_every = 20 ms, "
                         "train_duration = 400 ms, dt = 0.5 ms, refrac = 0.5 ms")),
@@ -110,7 +111,7 @@ def results(directory: Path) -> Dict[str, Any]:
         name = file.relative_to(directory).as_posix()
         if "/." in f"/{name}" or Path(file.name).exists() or "ckpt" in file.name:
             continue  # hidden; an input that was sent; or divided by nodes, with a digest in the learning curve
-        if file.suffix == ".csv":
+        if file.suffix == ".csv" and file.name != TIMES_OF_NODES:
             with file.open(encoding="utf-8", newline="") as text:
                 for column in zip(*csv.reader(text)):
                     found[f"{name}:{column[0]}"] = column[1:]
@@ -148,6 +149,7 @@ class OptionsTest(unittest.TestCase):
         for name in ("plain", "trained"):
             Path(name).mkdir()
             Path(name, "entrain.conf").write_text(PARAMETERS)
+        Path("plain/neurons.csv").write_text("neuron,depth\n" + "".join(f"{neuron},{neuron}\n" for neuron in range(1, 33)))
         run("init", "trained")
         run("train", "trained", "-n", 3, "--checkpoint-loops", 1)
         run("fit", "fitted", "session.h5", "--seed", 1, "-n", 4)

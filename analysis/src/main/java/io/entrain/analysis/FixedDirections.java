@@ -1,7 +1,7 @@
 package io.entrain.analysis;
 
-import io.entrain.learning.ChangePenalty;
-import io.entrain.learning.InputPenalties;
+import io.entrain.engine.learning.ChangePenalty;
+import io.entrain.engine.learning.InputPenalties;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.entrain.analysis;
 
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
 import java.util.Comparator;

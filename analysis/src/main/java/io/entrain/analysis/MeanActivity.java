@@ -1,9 +1,9 @@
 package io.entrain.analysis;
 
 import io.entrain.config.TimeConfig;
-import io.entrain.metrics.ResponseSums;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.NetworkModel;
+import io.entrain.training.metrics.ResponseSums;
 import java.util.Arrays;
 
 /**

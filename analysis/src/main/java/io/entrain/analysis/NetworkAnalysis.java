@@ -1,6 +1,6 @@
 package io.entrain.analysis;
 
-import io.entrain.metrics.RecordedUnits;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.entrain.analysis;
 
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.entrain.analysis;
 
-import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronTable;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.entrain.analysis;
 
-import io.entrain.linalg.Quantiles;
-import io.entrain.metrics.RecordedUnits;
+import io.entrain.engine.linalg.Quantiles;
 import io.entrain.network.SynapseTable;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package io.entrain.analysis;
 
-import io.entrain.linalg.Quantiles;
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.entrain.verdict;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.entrain.coupling.SingleTrialScore;
+import io.entrain.fit.coupling.SingleTrialScore;
 import java.util.List;
 
 /** Whether the weights of a fit predict held-out single trials better than the controls do. */

@@ -2,7 +2,7 @@ package io.entrain.verdict;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.WindowRates;
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.entrain.verdict;
 
-import io.entrain.experiment.SynapseCut;
-import io.entrain.linalg.BitSets;
+import io.entrain.engine.linalg.BitSets;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.training.experiment.SynapseCut;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;

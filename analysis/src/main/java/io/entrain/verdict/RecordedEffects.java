@@ -1,6 +1,6 @@
 package io.entrain.verdict;
 
-import io.entrain.parallel.Lazy;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.PerturbationResults;

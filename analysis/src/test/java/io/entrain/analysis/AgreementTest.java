@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.metrics.RecordedUnits;
 import io.entrain.perturbation.ChangedRates;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.training.metrics.RecordedUnits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.entrain.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.entrain.learning.ChangePenalty;
-import io.entrain.learning.InitialCovariance;
-import io.entrain.learning.InputPenalties;
-import io.entrain.linalg.SparseMatrix;
+import io.entrain.engine.learning.ChangePenalty;
+import io.entrain.engine.learning.InitialCovariance;
+import io.entrain.engine.learning.InputPenalties;
+import io.entrain.engine.linalg.SparseMatrix;
 import org.junit.jupiter.api.Test;
 
 class FixedDirectionsTest {

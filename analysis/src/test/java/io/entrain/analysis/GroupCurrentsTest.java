@@ -3,7 +3,7 @@ package io.entrain.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.List;

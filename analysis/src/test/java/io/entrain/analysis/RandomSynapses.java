@@ -1,7 +1,7 @@
 package io.entrain.analysis;
 
 import io.entrain.config.Precision;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;

@@ -1,12 +1,12 @@
 package io.entrain.benchmark;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.synapse.FloatStaticSynapses;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.SpikeList;
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.synapse.FloatStaticSynapses;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.SpikeList;
-import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;

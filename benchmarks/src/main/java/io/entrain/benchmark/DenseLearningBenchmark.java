@@ -1,14 +1,14 @@
 package io.entrain.benchmark;
 
 import io.entrain.config.Precision;
-import io.entrain.learning.FloatGainSolver;
-import io.entrain.learning.FloatPackedKernel;
-import io.entrain.learning.FloatSharedCovariance;
-import io.entrain.learning.FloatWeightKernel;
-import io.entrain.learning.LaneLayout;
-import io.entrain.linalg.CholeskyInverse;
-import io.entrain.linalg.RealArray;
-import io.entrain.linalg.SparseMatrix;
+import io.entrain.engine.learning.FloatGainSolver;
+import io.entrain.engine.learning.FloatPackedKernel;
+import io.entrain.engine.learning.FloatSharedCovariance;
+import io.entrain.engine.learning.FloatWeightKernel;
+import io.entrain.engine.learning.LaneLayout;
+import io.entrain.engine.linalg.CholeskyInverse;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;

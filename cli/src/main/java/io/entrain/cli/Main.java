@@ -6,7 +6,7 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Terminal;
 import io.entrain.cli.output.TerminationSignals;
 import io.entrain.cli.output.VisibleWriter;
-import io.entrain.simulation.KernelWarmUp;
+import io.entrain.engine.simulation.KernelWarmUp;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -10,7 +10,7 @@ import io.entrain.cluster.security.ClientTrust;
 import io.entrain.cluster.transfer.Parts;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

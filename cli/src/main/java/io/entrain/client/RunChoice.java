@@ -2,7 +2,7 @@ package io.entrain.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.client.ControlException.Kind;
-import io.entrain.provenance.SentDirectory;
+import io.entrain.result.provenance.SentDirectory;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;

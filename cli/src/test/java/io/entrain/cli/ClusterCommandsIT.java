@@ -8,7 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

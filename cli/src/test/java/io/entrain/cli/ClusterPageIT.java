@@ -7,7 +7,7 @@ import io.entrain.cluster.control.NodeLogs;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
 import io.entrain.cluster.protocol.NodeFacts;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,7 +6,7 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.recording.ConvertedRecording;
+import io.entrain.recordings.ConvertedRecording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

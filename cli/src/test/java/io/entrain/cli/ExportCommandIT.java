@@ -2,9 +2,9 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.TrialCurrentsFile;
 import io.entrain.input.TimeCourse;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.TrialCurrentsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

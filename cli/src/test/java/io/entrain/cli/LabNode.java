@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.cluster.node.ApiServerFactory;
 import io.entrain.cluster.node.EntrainNode;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OriginalUsageTest {
-  private static final Path ORIGINAL = Path.of("../analysis/src/test/resources/trainspikingnet/release-exact");
+  private static final Path ORIGINAL = Path.of("../job/src/test/resources/trainspikingnet/release-exact");
 
   @TempDir
   Path folder;

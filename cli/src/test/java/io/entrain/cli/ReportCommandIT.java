@@ -2,7 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.report.PageServer;
+import io.entrain.result.report.PageServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.sun.management.ThreadMXBean;
-import io.entrain.learning.FloatPackedKernel;
-import io.entrain.linalg.VectorSupport;
+import io.entrain.engine.learning.FloatPackedKernel;
+import io.entrain.engine.linalg.VectorSupport;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.entrain.cluster.protocol.ReleaseHeader;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.transfer.Parts;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,8 +1,8 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
-import io.entrain.linalg.FloatLanes;
-import io.entrain.synapse.NeuronBlock;
+import io.entrain.engine.linalg.FloatLanes;
+import io.entrain.engine.synapse.NeuronBlock;
 
 /** The lanes of a block that are above threshold in a step. Few vectors have any, and only these are kept. */
 final class FloatFiredLanes {

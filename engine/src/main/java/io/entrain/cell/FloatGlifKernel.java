@@ -1,9 +1,9 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
-import io.entrain.linalg.VectorSupport;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
+import io.entrain.engine.linalg.VectorSupport;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 
 /**
  * One step of the synaptic currents and of generalised leaky integrate-and-fire neurons. All state of a neuron is frozen while it is

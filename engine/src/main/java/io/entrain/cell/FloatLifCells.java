@@ -1,10 +1,10 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.FloatNeuronArrays;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
 import java.util.Arrays;
 
 /** Leaky integrate-and-fire neurons. {@link FloatLifKernel} has the equation and modifies the fields. */

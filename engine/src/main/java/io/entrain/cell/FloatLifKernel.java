@@ -1,10 +1,10 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
-import io.entrain.linalg.VectorSupport;
-import io.entrain.synapse.FloatCurrentKernel;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
+import io.entrain.engine.linalg.VectorSupport;
+import io.entrain.engine.synapse.FloatCurrentKernel;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 
 /**
  * One step of leaky integrate-and-fire neurons. Each neuron is computed independently of the vector width and of other neurons, and all

@@ -1,11 +1,11 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
+import io.entrain.engine.synapse.FloatCurrentKernel;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.FloatCurrentKernel;
-import io.entrain.synapse.FloatNeuronArrays;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
 import java.util.Arrays;
 
 /** Cells of a {@link ScalarCellModel}, one object per neuron. */

@@ -1,10 +1,10 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
-import io.entrain.synapse.FloatNeuronArrays;
-import io.entrain.synapse.FloatScalarCurrentKernel;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatScalarCurrentKernel;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 
 /** {@link FloatGlifKernel} in plain Java. */
 final class FloatScalarGlifKernel implements FloatGlifKernel {

@@ -1,11 +1,11 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
-import io.entrain.linalg.FloatLanes;
-import io.entrain.synapse.FloatNeuronArrays;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.FloatVectorCurrentKernel;
-import io.entrain.synapse.NeuronBlock;
+import io.entrain.engine.linalg.FloatLanes;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVectorCurrentKernel;
+import io.entrain.engine.synapse.NeuronBlock;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
 import jdk.incubator.vector.VectorOperators;

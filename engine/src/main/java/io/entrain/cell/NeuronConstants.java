@@ -1,7 +1,7 @@
 package io.entrain.cell;
 
 import io.entrain.config.NoiseModel;
-import io.entrain.synapse.SynapseConstants;
+import io.entrain.engine.synapse.SynapseConstants;
 import java.util.Optional;
 
 /**

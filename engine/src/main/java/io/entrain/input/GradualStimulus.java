@@ -1,6 +1,6 @@
 package io.entrain.input;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 
 /** A stimulus that can be drawn a few rows at a time. It need not be stored, which matters for large networks. */

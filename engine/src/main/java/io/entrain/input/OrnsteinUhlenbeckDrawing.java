@@ -1,6 +1,6 @@
 package io.entrain.input;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NormalSeries;
 import io.entrain.random.RandomStream;

@@ -1,6 +1,6 @@
 package io.entrain.input;
 
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.RandomStream;
 

@@ -3,7 +3,7 @@ package io.entrain.network;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.Precision;
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.parallel.Parallel;
 import java.util.List;
 
 /** Lets wiring plugins draw the synapses of a network, several rows in parallel, checks them and collects them in tables. */

@@ -1,6 +1,6 @@
 package io.entrain.network;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 
 /**
  * A table with one column per neuron of a range, for example a stimulus with one row per step. The arrays are not copied.

@@ -1,7 +1,7 @@
 package io.entrain.network;
 
 import io.entrain.config.Precision;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import java.util.Arrays;
 
 /**

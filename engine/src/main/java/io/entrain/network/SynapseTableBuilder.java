@@ -2,7 +2,7 @@ package io.entrain.network;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.Precision;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import java.util.Arrays;
 import java.util.List;
 

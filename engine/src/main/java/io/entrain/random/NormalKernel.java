@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.VectorSupport;
+import io.entrain.engine.linalg.VectorSupport;
 
 /**
  * Standard normal numbers from successive blocks of a counter: words 0 and 1 of a block give two numbers, words 2 and 3 the next two. Each

@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.VectorSupport;
+import io.entrain.engine.linalg.VectorSupport;
 
 /**
  * Standard normal numbers in single precision from successive blocks of a counter. Four blocks give the numbers of a batch of 16 neurons:

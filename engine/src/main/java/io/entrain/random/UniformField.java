@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.VectorSupport;
+import io.entrain.engine.linalg.VectorSupport;
 
 /**
  * One uniform number for every neuron and step of every trial. A block of the counter gives the numbers of two neurons in one step. Not

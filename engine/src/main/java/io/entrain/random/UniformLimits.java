@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
 import java.util.Arrays;
 
 /** A limit for the uniform number of each neuron, for {@link UniformField#drawBelow}: its rate times a common factor. */

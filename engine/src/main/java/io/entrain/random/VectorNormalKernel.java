@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.DoubleLanes;
+import io.entrain.engine.linalg.DoubleLanes;
 import jdk.incubator.vector.DoubleVector;
 import jdk.incubator.vector.VectorShuffle;
 import jdk.incubator.vector.VectorSpecies;

@@ -1,6 +1,6 @@
 package io.entrain.random;
 
-import io.entrain.linalg.DoubleLanes;
+import io.entrain.engine.linalg.DoubleLanes;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.LongVector;
 import jdk.incubator.vector.Vector;

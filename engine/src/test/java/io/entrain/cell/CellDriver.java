@@ -2,11 +2,11 @@ package io.entrain.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.FloatNeuronArrays;
-import io.entrain.synapse.FloatSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
-import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;

@@ -86,6 +86,6 @@ class GlifCellsTest {
     cells.reset(1, new int[] {0}, 1);
     cells.reset(5, new int[] {0}, 1);
     float jump = (float) model.spikeAdaptation().orElseThrow().jump()[0];
-    assertThat(cells.spikeThreshold[io.entrain.synapse.FloatNeuronArrays.BEGIN]).isCloseTo(2 * jump, within(1e-6f));
+    assertThat(cells.spikeThreshold[io.entrain.engine.synapse.FloatNeuronArrays.BEGIN]).isCloseTo(2 * jump, within(1e-6f));
   }
 }

@@ -3,11 +3,11 @@ package io.entrain.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.engine.synapse.DoubleNeuronArrays;
+import io.entrain.engine.synapse.DoubleSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.DoubleNeuronArrays;
-import io.entrain.synapse.DoubleSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
-import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

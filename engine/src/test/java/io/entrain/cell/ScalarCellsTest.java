@@ -2,9 +2,9 @@ package io.entrain.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.synapse.DoubleSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.DoubleSynapticCurrents;
-import io.entrain.synapse.NeuronBlock;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -5,8 +5,8 @@ import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.TrialBudget;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.SessionPart;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.SessionPart;
 import java.util.Arrays;
 import java.util.List;
 

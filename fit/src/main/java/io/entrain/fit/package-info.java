@@ -8,15 +8,15 @@
  * <li><b>Events.</b> {@link io.entrain.fit.events.SessionEvents} finds the events of a trial to which the neurons respond.
  * <li><b>Rates.</b> {@link io.entrain.fit.rates.EstimatedRates} computes the PSTHs, and {@link io.entrain.fit.rates.Denoiser} removes their
  * noise.
- * <li><b>Couplings.</b> {@link io.entrain.fit.network.RecordedCouplings} lets {@link io.entrain.coupling.CouplingEstimator} estimate them
- * in each session, by lasso regression of the residuals of single trials.
+ * <li><b>Couplings.</b> {@link io.entrain.fit.network.RecordedCouplings} lets {@link io.entrain.fit.coupling.CouplingEstimator} estimate
+ * them in each session, by lasso regression of the residuals of single trials.
  * <li><b>Parameters.</b> {@link io.entrain.fit.network.RecurrentParameters} chooses the neurons and synapses,
  * {@link io.entrain.fit.network.EventInputs} the input neurons, and {@link io.entrain.fit.FitTiming} the times. With cues, pilot runs
  * choose a {@link io.entrain.fit.calibration.CandidateNetwork}.
- * <li><b>Recurrent weights.</b> {@link io.entrain.coupling.CouplingWeights} converts the couplings to weights and limits their loop gain.
- * {@link io.entrain.fit.network.CouplingStart} adds the penalty that keeps them.
- * <li><b>Targets.</b> {@link io.entrain.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula. The result is the
- * {@link io.entrain.fit.calibration.Draft}.
+ * <li><b>Recurrent weights.</b> {@link io.entrain.fit.coupling.CouplingWeights} converts the couplings to weights and limits their loop
+ * gain. {@link io.entrain.fit.network.CouplingStart} adds the penalty that keeps them.
+ * <li><b>Targets.</b> {@link io.entrain.training.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula. The result
+ * is the {@link io.entrain.fit.calibration.Draft}.
  * <li><b>Stimulations.</b> {@link io.entrain.fit.calibration.StimulationWeights} corrects the weights from stimulated neurons, so that they
  * have their recorded effects.
  * <li><b>Variability.</b> {@link io.entrain.fit.variability.RecordedVariability} measures how single trials vary, and
@@ -29,7 +29,8 @@
  * responses.
  * <li><b>Training.</b> Recursive least squares runs for the loops of the {@link io.entrain.fit.design.TrainingSchedule}.
  * <li><b>Score.</b> {@link io.entrain.fit.ScoringTrials} says how many trials are simulated, and
- * {@link io.entrain.comparison.ComparedResponses} compares those of the {@link io.entrain.metrics.RecordedUnits} with the held-out trials.
+ * {@link io.entrain.comparison.ComparedResponses} compares those of the {@link io.entrain.training.metrics.RecordedUnits} with the held-out
+ * trials.
  * </ol>
  *
  * <p>A network with <b>pulses</b> has no couplings, and gets its parameters from {@link io.entrain.fit.pulses.PulseParameters}. Of steps 7

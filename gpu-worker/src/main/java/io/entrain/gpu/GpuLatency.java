@@ -1,8 +1,8 @@
 package io.entrain.gpu;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.gpu.layout.TriangleLayout;
-import io.entrain.simulation.NetworkSize;
 
 /**
  * Estimates the part of a trial that a GPU cannot shorten by working in parallel.

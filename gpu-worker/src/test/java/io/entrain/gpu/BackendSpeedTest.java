@@ -3,13 +3,13 @@ package io.entrain.gpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
-import io.entrain.plugin.PluginLoader;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
+import io.entrain.gpu.ptx.PtxDriver;
 import io.entrain.training.BackendSpeed;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

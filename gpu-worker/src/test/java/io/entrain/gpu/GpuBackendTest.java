@@ -2,9 +2,9 @@ package io.entrain.gpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.simulation.Backend;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.kernel.SharedDevice;
-import io.entrain.simulation.Backend;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

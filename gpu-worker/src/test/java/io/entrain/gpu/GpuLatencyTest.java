@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.training.SpeedEstimate;
 import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package io.entrain.gpu;
 
+import io.entrain.engine.simulation.Backend;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
+import io.entrain.gpu.ptx.PtxDriver;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

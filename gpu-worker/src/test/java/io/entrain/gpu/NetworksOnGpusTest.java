@@ -3,13 +3,13 @@ package io.entrain.gpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.gpu.driver.DeviceFacts;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.gpu.ptx.PtxDriver;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -29,10 +29,8 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.PopulationConfig;
-import io.entrain.coupling.HeldOutTrials;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
 import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.coupling.HeldOutTrials;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.events.AlignmentCheck;
@@ -41,11 +39,13 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.EventPulses;
 import io.entrain.job.JobContext;
 import io.entrain.job.OptionNames;
-import io.entrain.recording.ConvertedRecording;
-import io.entrain.recording.TrialRates;
-import io.entrain.report.PageServer;
+import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.TrialRates;
 import io.entrain.request.InitSources;
+import io.entrain.result.report.PageServer;
 import io.entrain.training.LocalExperiment;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -64,29 +64,35 @@ import java.util.stream.Stream;
 final class ArchitectureTest {
   /** Packages of the module engine. */
   private static final String[] SIMULATOR = {
-    "io.entrain.linalg", "io.entrain.random", "io.entrain.network", "io.entrain.input", "io.entrain.synapse", "io.entrain.cell",
-    "io.entrain.learning", "io.entrain.simulation"
+    "io.entrain.engine.linalg", "io.entrain.random", "io.entrain.network", "io.entrain.input", "io.entrain.engine.synapse",
+    "io.entrain.cell",
+    "io.entrain.engine.learning", "io.entrain.engine.simulation"
   };
 
   /** Other packages that draw the random numbers of a network. */
   private static final String[] OTHER_ARITHMETIC = {
-    "io.entrain.config..", "io.entrain.metrics", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training"
+    "io.entrain.config..", "io.entrain.training.metrics", "io.entrain.training.experiment", "io.entrain.training.initialisation",
+    "io.entrain.training"
   };
 
   /** The packages with which jobs compute. */
   private static final String[] BELOW_JOBS = {
-    "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.session..", "io.entrain.output", "io.entrain.checkpoint", "io.entrain.metrics",
-    "io.entrain.recording", "io.entrain.experiment", "io.entrain.initialisation", "io.entrain.training", "io.entrain.analysis",
-    "io.entrain.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.coupling", "io.entrain.conversion",
-    "io.entrain.fit..", "io.entrain.migration", "io.entrain.provenance", "io.entrain.figure", "io.entrain.table", "io.entrain.report",
-    "io.entrain.sweep",
+    "io.entrain.hdf5", "io.entrain.attributes", "io.entrain.recordings.session..", "io.entrain.training.output",
+    "io.entrain.training.checkpoint", "io.entrain.training.metrics",
+    "io.entrain.recordings", "io.entrain.training.experiment", "io.entrain.training.initialisation", "io.entrain.training",
+    "io.entrain.analysis",
+    "io.entrain.job.export", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.recordings.conversion",
+    "io.entrain.fit..", "io.entrain.job.migration", "io.entrain.result.provenance", "io.entrain.result.figure", "io.entrain.result.table",
+    "io.entrain.result.report",
+    "io.entrain.job.variant",
     "io.entrain"
   };
 
   /** The packages that compute, store or show means over neurons. */
   private static final String[] RESULTS = {
-    "io.entrain.metrics", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.analysis", "io.entrain.verdict",
-    "io.entrain.table", "io.entrain.report", "io.entrain.sweep", "io.entrain.job..", "io.entrain.figure", "io.entrain.plot",
+    "io.entrain.training.metrics", "io.entrain.perturbation", "io.entrain.comparison", "io.entrain.analysis", "io.entrain.verdict",
+    "io.entrain.result.table", "io.entrain.result.report", "io.entrain.job.variant", "io.entrain.job..", "io.entrain.result.figure",
+    "io.entrain.cli.plot",
     "io.entrain.cli.."
   };
 
@@ -101,10 +107,10 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldKeepLibrariesOutOfParameters =
-      classes().that().resideInAPackage("io.entrain.config..")
+      classes().that().resideInAPackage("io.entrain.config..").and().resideOutsideOfPackage("io.entrain.config.upgrade")
           .should().onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "io.entrain.config..", "io.entrain.files", "io.entrain.upgrade", "java..", "com.typesafe.config..", "org.jspecify..");
+              "io.entrain.config..", "io.entrain.files", "java..", "com.typesafe.config..", "org.jspecify..");
 
   @ArchTest
   static final ArchRule shouldKeepHoconAndFilesOutOfRecordsOfParameters =
@@ -120,7 +126,8 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule shouldKeepTheVectorApiInKernels =
       noClasses().that()
-          .resideOutsideOfPackages("io.entrain.linalg", "io.entrain.random", "io.entrain.synapse", "io.entrain.cell", "io.entrain.learning")
+          .resideOutsideOfPackages(
+              "io.entrain.engine.linalg", "io.entrain.random", "io.entrain.engine.synapse", "io.entrain.cell", "io.entrain.engine.learning")
           .should().dependOnClassesThat().resideInAPackage("jdk.incubator.vector..");
 
   @ArchTest
@@ -129,7 +136,7 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldComputeTheSameBitsOnEveryMachine =
-      noClasses().that().resideOutsideOfPackage("io.entrain.plot").should().callMethodWhere(machineDependent());
+      noClasses().that().resideOutsideOfPackage("io.entrain.cli.plot").should().callMethodWhere(machineDependent());
 
   @ArchTest
   static final ArchRule shouldDrawNumbersFromCountersOnly =
@@ -168,6 +175,7 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule shouldLetCommandsComputeOnlyThroughJobs =
       noClasses().that(resideInAPackage("io.entrain.cli..").and(nameMatching(WITHOUT_JOBS).negate()))
+          .and().resideOutsideOfPackages("io.entrain.cli.plot", "io.entrain.cli.resources")
           .should().accessTargetWhere(computation());
 
   @ArchTest
@@ -185,7 +193,7 @@ final class ArchitectureTest {
   /** Parallel loops use the job's thread pool. Only a network's shards have dedicated threads, because they wait for each other. */
   @ArchTest
   static final ArchRule shouldRunParallelWorkOnTheExecutorOfTheJob =
-      noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job..", "io.entrain.plot", "io.entrain.gpu..")))
+      noClasses().that(resideInAnyPackage(BELOW_JOBS).or(resideInAnyPackage("io.entrain.job..", "io.entrain.cli.plot", "io.entrain.gpu..")))
           .and().doNotBelongToAnyOf(PageServer.class)
           .should().dependOnClassesThat().belongToAnyOf(Executors.class, ForkJoinPool.class, ThreadPoolExecutor.class);
 
@@ -197,14 +205,14 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldKeepDrawingLibrariesInOnePackage =
-      noClasses().that().resideOutsideOfPackage("io.entrain.plot")
+      noClasses().that().resideOutsideOfPackage("io.entrain.cli.plot")
           .should().dependOnClassesThat().resideInAnyPackage("java.awt..", "org.jfree..", "org.apache..", "de.rototor..");
 
   @ArchTest
   static final ArchRule shouldDrawFiguresFromResultsOnly =
-      noClasses().that().resideInAnyPackage("io.entrain.figure", "io.entrain.plot")
+      noClasses().that().resideInAnyPackage("io.entrain.result.figure", "io.entrain.cli.plot")
           .should().dependOnClassesThat()
-          .resideInAnyPackage("io.entrain.simulation", "io.entrain.synapse", "io.entrain.cell", "io.entrain.learning");
+          .resideInAnyPackage("io.entrain.engine.simulation", "io.entrain.engine.synapse", "io.entrain.cell", "io.entrain.engine.learning");
 
   @ArchTest
   static final ArchRule shouldHaveNoPackageForMiscellaneousClasses =
@@ -213,7 +221,7 @@ final class ArchitectureTest {
   /** The two exceptions judge a recording and a network, and change neither. */
   @ArchTest
   static final ArchRule shouldShowTheStepsOfAFitOnlyTheTrainingSet =
-      noClasses().that().resideInAnyPackage("io.entrain.fit.*", "io.entrain.coupling").and().resideOutsideOfPackage("io.entrain.fit.data")
+      noClasses().that().resideInAPackage("io.entrain.fit.*").and().resideOutsideOfPackage("io.entrain.fit.data")
           .and().doNotBelongToAnyOf(AlignmentCheck.class, HeldOutTrials.class)
           .should().dependOnClassesThat().belongToAnyOf(RecordingFile.class, SessionTrials.class, TrialRates.class)
           .orShould().accessTargetWhere(member(SpikeTrains.Trial.class, "fold").or(member(SpikeTrains.class, "read")))
@@ -226,7 +234,8 @@ final class ArchitectureTest {
 
   @ArchTest
   static final ArchRule shouldPassRatesAsTables =
-      ArchRuleDefinition.noMembers().that().areDeclaredInClassesThat(resideInAPackage("io.entrain.fit.."))
+      ArchRuleDefinition.noMembers().that()
+          .areDeclaredInClassesThat(resideInAPackage("io.entrain.fit..").and(resideInAPackage("io.entrain.fit.coupling").negate()))
           .and().areNotDeclaredIn(RateTable.class).should(ArchConditions.have(flatArrayInSignature()));
 
   /** Below the module fit, only the code that simulates pulses or lays out hidden neurons may ask for them. */
@@ -242,7 +251,7 @@ final class ArchitectureTest {
   @ArchTest
   static final ArchRule shouldTakeRecordedUnitsUnlessAllNeuronsAreAskedForByName =
       noClasses().that(resideInAnyPackage(RESULTS).or(nameMatching(".*\\.(TestRunner|OverviewRecorder|ChoosableNeurons|UnitNames)")))
-          .and().haveNameNotMatching(".*\\.(RecordedUnits|ControlSets)")
+          .and().resideOutsideOfPackage("io.entrain.job.migration").and().haveNameNotMatching(".*\\.(RecordedUnits|ControlSets)")
           .should().accessTargetWhere(member(PopulationConfig.class, "neurons").or(member(NeuronRole.class, "isHidden")));
 
   private ArchitectureTest() {}

@@ -25,7 +25,9 @@ class DocumentedNamesTest {
   private static final String ARCHITECTURE = "docs/explanation/architecture.md";
   private static final String CODE_TOUR = "docs/development/code-tour.md";
   private static final List<String> MODULES =
-      List.of("config", "hdf5", "engine", "recordings", "training", "evaluation", "fit", "analysis", "api", "cluster", "gpu-worker", "cli");
+      List.of(
+          "config", "hdf5", "engine", "recordings", "training", "perturbation", "comparison", "fit", "analysis", "request", "result", "job",
+          "cluster", "gpu-worker", "cli");
   private static final Pattern PACKAGE = Pattern.compile("`(io\\.entrain[a-z.0-9]*)`");
   private static final Pattern CLASS = Pattern.compile("(?<!-)\\b(?:[A-Z][a-z]+){2,}\\b");
   /** Names in the documents that only look like classes of the modules. */
@@ -77,12 +79,30 @@ class DocumentedNamesTest {
     assertThat(unmarked).containsExactly("io.entrain", "io.entrain.config");
   }
 
+  @Test
+  void shouldKeepAllButDocumentedPackagesBelowThatOfTheirModule() throws IOException {
+    Set<String> outside = new TreeSet<>();
+    for (String folder : List.of("src/main/java", "src/test/java")) {
+      for (Path file : sources(folder)) {
+        String root = "io.entrain." + ROOT.relativize(file).getName(0).toString().replace("-worker", "") + ".";
+        String name = ROOT.relativize(file).getName(0) + ": " + packageOf(file);
+        if (!(packageOf(file) + ".").startsWith(root)) {
+          outside.add(name.replace("io.entrain.", ""));
+        }
+      }
+    }
+    assertThat(outside).containsExactly(
+        "analysis: verdict", "cli: client", "config: files", "engine: cell", "engine: input", "engine: network", "engine: random",
+        "job: io.entrain", "recordings: attributes");
+  }
+
   /** Texts of jobs reach Java and Python too, where there are no flags. */
   @Test
   void shouldNameOptionsOfJobsWithoutFlags() throws IOException {
     Set<String> quoted = new TreeSet<>();
     for (Path file : sources("src/main/java")) {
-      if (packageOf(file).startsWith("io.entrain.job") || file.endsWith("RecordedCouplings.java")) {
+      if (packageOf(file).matches("io\\.entrain\\.job(\\.(convert|fit|sweep|task))?")
+          || file.endsWith("RecordedCouplings.java")) {
         String text = Files.readString(file);
         assertThat(text).as(file.toString()).doesNotContainPattern("--[a-z]");
         Pattern.compile("`([a-z_]+)`").matcher(text).results().forEach(name -> quoted.add(name.group(1)));
@@ -92,7 +112,7 @@ class DocumentedNamesTest {
   }
 
   private static String packageOf(Path file) {
-    return file.getParent().toString().replace('\\', '/').replaceFirst(".*/src/main/java/", "").replace('/', '.');
+    return file.getParent().toString().replace('\\', '/').replaceFirst(".*/src/\\w+/java/", "").replace('/', '.');
   }
 
   @Test

@@ -6,12 +6,12 @@ import io.entrain.config.NumericsConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
-import io.entrain.experiment.ExperimentGenerator;
-import io.entrain.experiment.TaskStimulus;
-import io.entrain.learning.FloatPackedKernel;
-import io.entrain.learning.FloatRowCovariance;
-import io.entrain.simulation.NetworkMemory;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.engine.learning.FloatPackedKernel;
+import io.entrain.engine.learning.FloatRowCovariance;
+import io.entrain.engine.simulation.NetworkMemory;
+import io.entrain.engine.simulation.NetworkSize;
+import io.entrain.training.experiment.ExperimentGenerator;
+import io.entrain.training.experiment.TaskStimulus;
 
 /**
  * How much memory and disk space the data of an experiment need, computed from its parameters. All sizes are in bytes.

@@ -1,9 +1,9 @@
 package io.entrain.training;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.parallel.Lazy;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.LearnedState;
+import io.entrain.engine.parallel.Lazy;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.LearnedState;
+import io.entrain.training.experiment.Experiment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

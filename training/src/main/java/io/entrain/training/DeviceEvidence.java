@@ -1,12 +1,12 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.simulation.LearnedState;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
-import io.entrain.simulation.LearnedState;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.TaskCorrelations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,15 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.checkpoint.WeightsId;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.SynapseCut;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.files.DataFileException;
-import io.entrain.metrics.CurrentMeter;
-import io.entrain.metrics.TestCorrelations;
-import io.entrain.parallel.ProgressListener;
-import io.entrain.simulation.Backend;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.checkpoint.WeightsId;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.SynapseCut;
+import io.entrain.training.metrics.CurrentMeter;
+import io.entrain.training.metrics.TestCorrelations;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;

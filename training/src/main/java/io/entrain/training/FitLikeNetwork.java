@@ -2,11 +2,11 @@ package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.experiment.Experiment;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
-import io.entrain.plugin.PluginLoader;
 import io.entrain.random.RandomStream;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 

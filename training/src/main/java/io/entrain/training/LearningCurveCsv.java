@@ -1,11 +1,11 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.TaskCorrelations;
+import io.entrain.config.upgrade.EarlierLearningCurves;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.LineReader;
-import io.entrain.metrics.Validation;
-import io.entrain.upgrade.EarlierLearningCurves;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.Validation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.config.upgrade.EarlierLearningCurves;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.DerivedFiles;
@@ -10,7 +11,6 @@ import io.entrain.files.LineReader;
 import io.entrain.files.RetryingFiles;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.training.LearningCurveCsv.ValidationColumns;
-import io.entrain.upgrade.EarlierLearningCurves;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

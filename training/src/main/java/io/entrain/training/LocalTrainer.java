@@ -1,11 +1,11 @@
 package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.Experiment;
-import io.entrain.learning.DivergenceException;
-import io.entrain.metrics.PartSummary;
-import io.entrain.plugin.PluginLoader;
-import io.entrain.simulation.Backend;
+import io.entrain.engine.learning.DivergenceException;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.metrics.PartSummary;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.TimeConfig;
-import io.entrain.metrics.CorrelationSum;
-import io.entrain.metrics.FiringRate;
-import io.entrain.metrics.PartSummary;
-import io.entrain.metrics.Validation;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.CorrelationSum;
+import io.entrain.training.metrics.FiringRate;
+import io.entrain.training.metrics.PartSummary;
+import io.entrain.training.metrics.Validation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.entrain.training;
 
-import io.entrain.metrics.Validation;
+import io.entrain.training.metrics.Validation;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;

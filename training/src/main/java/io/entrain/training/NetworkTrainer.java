@@ -1,29 +1,29 @@
 package io.entrain.training;
 
 import io.entrain.cell.NeuronConstants;
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.NetworkCut;
-import io.entrain.experiment.RandomTrialInputs;
-import io.entrain.experiment.TaskTables;
-import io.entrain.experiment.VariedTrials;
-import io.entrain.metrics.CorrelationSum;
-import io.entrain.metrics.PartSummary;
-import io.entrain.metrics.Validation;
-import io.entrain.metrics.ValidationMeter;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.CorrelationMeter;
+import io.entrain.engine.simulation.LearnedState;
+import io.entrain.engine.simulation.LocalNetworkPart;
+import io.entrain.engine.simulation.RemoteSpikes;
+import io.entrain.engine.simulation.TrialKind;
+import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.TrialTime;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.CorrelationMeter;
-import io.entrain.simulation.LearnedState;
-import io.entrain.simulation.LocalNetworkPart;
-import io.entrain.simulation.RemoteSpikes;
-import io.entrain.simulation.TrialKind;
-import io.entrain.simulation.TrialObserver;
-import io.entrain.simulation.TrialTime;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.NetworkCut;
+import io.entrain.training.experiment.RandomTrialInputs;
+import io.entrain.training.experiment.TaskTables;
+import io.entrain.training.experiment.VariedTrials;
+import io.entrain.training.metrics.CorrelationSum;
+import io.entrain.training.metrics.PartSummary;
+import io.entrain.training.metrics.Validation;
+import io.entrain.training.metrics.ValidationMeter;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -127,8 +127,9 @@ public final class NetworkTrainer {
    *
    * @param shard index of the shard in {@link #ranges}
    * @param planned the loop, and the validation that follows it
-   * @throws io.entrain.learning.DivergenceException if the error of a neuron is not finite, in any shard of this process
-   * @throws io.entrain.simulation.NetworkPartLostException if the loop was aborted or another process was lost; no shard can run again then
+   * @throws io.entrain.engine.learning.DivergenceException if the error of a neuron is not finite, in any shard of this process
+   * @throws io.entrain.engine.simulation.NetworkPartLostException if the loop was aborted or another process was lost; no shard can run
+   *     again then
    */
   public PartSummary run(int shard, PlannedLoop planned) {
     NeuronRange range = cut.shards().get(shard);
@@ -165,7 +166,8 @@ public final class NetworkTrainer {
   }
 
   /**
-   * Aborts the running loop: its threads fail with a {@link io.entrain.simulation.NetworkPartLostException}. May be called from any thread.
+   * Aborts the running loop: its threads fail with a {@link io.entrain.engine.simulation.NetworkPartLostException}. May be called from any
+   * thread.
    */
   public void abort(String reason) {
     part.abort(reason);

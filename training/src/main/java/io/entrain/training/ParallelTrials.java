@@ -1,7 +1,7 @@
 package io.entrain.training;
 
-import io.entrain.parallel.Parallel;
-import io.entrain.simulation.LocalNetworkPart;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.LocalNetworkPart;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

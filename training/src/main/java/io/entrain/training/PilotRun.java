@@ -1,10 +1,10 @@
 package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.metrics.CurrentMeter;
-import io.entrain.parallel.ProgressListener;
-import io.entrain.simulation.RangeView;
-import io.entrain.simulation.SpikeObserver;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.SpikeObserver;
+import io.entrain.training.metrics.CurrentMeter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,12 +2,12 @@ package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
+import io.entrain.engine.simulation.CurrentObserver;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.RecordedView;
+import io.entrain.engine.simulation.RollingAverage;
+import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.CurrentObserver;
-import io.entrain.simulation.RangeView;
-import io.entrain.simulation.RecordedView;
-import io.entrain.simulation.RollingAverage;
-import io.entrain.simulation.TrialObserver;
 import io.entrain.training.RemoteTrials.Part;
 import java.util.Arrays;
 import java.util.List;

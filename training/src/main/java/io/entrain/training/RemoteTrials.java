@@ -1,6 +1,6 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointId;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

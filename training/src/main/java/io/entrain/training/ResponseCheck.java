@@ -1,7 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.metrics.ExplainedSum;
+import io.entrain.training.metrics.ExplainedSum;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.entrain.training;
 
-import io.entrain.metrics.PartSummary;
+import io.entrain.engine.simulation.TrialTime;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.TrialTime;
+import io.entrain.training.metrics.PartSummary;
 
 /**
  * What a shard did in one or more loops.

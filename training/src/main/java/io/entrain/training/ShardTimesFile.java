@@ -2,7 +2,7 @@ package io.entrain.training;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
-import io.entrain.simulation.TrialTime;
+import io.entrain.engine.simulation.TrialTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.entrain.training;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.metrics.TestResults;
 import io.entrain.random.RandomStream;
+import io.entrain.training.metrics.TestResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.LifConfig;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.TimeConfig;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkSize;
 import java.math.BigDecimal;
 import java.math.MathContext;
 

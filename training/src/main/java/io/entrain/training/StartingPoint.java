@@ -1,9 +1,9 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.Checkpoint;
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.training.TrainOptions.ValidationInterval;
+import io.entrain.training.checkpoint.Checkpoint;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.TaskCorrelations;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

@@ -1,7 +1,7 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.metrics.SpikeFormat;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.metrics.SpikeFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

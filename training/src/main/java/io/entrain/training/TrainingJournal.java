@@ -1,17 +1,17 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.CheckpointPart;
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.ExperimentDigest;
-import io.entrain.checkpoint.LearnedFormat;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.engine.simulation.LearnedState;
 import io.entrain.files.DerivedFiles;
-import io.entrain.output.OutputCheck;
-import io.entrain.output.ResultFiles;
-import io.entrain.simulation.LearnedState;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointPart;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.checkpoint.LearnedFormat;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.ExperimentIdentity;
+import io.entrain.training.output.OutputCheck;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

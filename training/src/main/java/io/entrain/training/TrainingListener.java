@@ -1,6 +1,6 @@
 package io.entrain.training;
 
-import io.entrain.simulation.Backend;
+import io.entrain.engine.simulation.Backend;
 
 /** Callbacks of a training run or a test, called on the thread that started it. */
 public interface TrainingListener {

@@ -1,9 +1,9 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.ConfigException;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
+import io.entrain.training.checkpoint.TaskCorrelations;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

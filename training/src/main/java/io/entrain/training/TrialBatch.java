@@ -1,11 +1,11 @@
 package io.entrain.training;
 
 import io.entrain.config.ConfigException;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.RandomTrialInputs;
-import io.entrain.experiment.TaskTables;
+import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.NeuronPerturbation;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.RandomTrialInputs;
+import io.entrain.training.experiment.TaskTables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

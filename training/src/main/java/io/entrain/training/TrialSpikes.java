@@ -1,7 +1,7 @@
 package io.entrain.training;
 
-import io.entrain.simulation.RangeView;
-import io.entrain.simulation.SpikeObserver;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.SpikeObserver;
 import java.util.stream.IntStream;
 
 /**

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkSize;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

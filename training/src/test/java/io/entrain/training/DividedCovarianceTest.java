@@ -2,9 +2,9 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.network.PlasticWiring;
 import io.entrain.network.SynapseRow;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TaskTables;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
-import io.entrain.simulation.Backend;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TaskTables;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,12 +3,12 @@ package io.entrain.training;
 import static io.entrain.training.ArrayComparison.wholeArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.metrics.InputBalance;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.metrics.TestResults;
-import io.entrain.metrics.TestResultsFile;
-import io.entrain.parallel.ProgressListener;
+import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.metrics.TestResults;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package io.entrain.training;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.files.DataFileException;
 import io.entrain.files.DerivedFiles;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.metrics.Validation;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.Validation;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Files;

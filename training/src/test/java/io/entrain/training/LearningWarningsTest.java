@@ -2,15 +2,15 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.metrics.CorrelationDistribution;
-import io.entrain.metrics.ExplainedSum;
-import io.entrain.metrics.PartSummary;
-import io.entrain.metrics.Validation;
+import io.entrain.engine.simulation.TrialTime;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.TrialTime;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.CorrelationDistribution;
+import io.entrain.training.metrics.ExplainedSum;
+import io.entrain.training.metrics.PartSummary;
+import io.entrain.training.metrics.Validation;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

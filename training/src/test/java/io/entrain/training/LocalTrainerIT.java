@@ -5,25 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.entrain.checkpoint.Checkpoint;
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.ConfigException;
-import io.entrain.experiment.EditedFile;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.engine.linalg.VectorSupport;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.LearnedState;
 import io.entrain.files.DataFileException;
 import io.entrain.files.RunLock;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.linalg.VectorSupport;
-import io.entrain.metrics.TestCorrelations;
-import io.entrain.metrics.TestResults;
-import io.entrain.parallel.ProgressListener;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.LearnedState;
+import io.entrain.training.checkpoint.Checkpoint;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.experiment.EditedFile;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentIdentity;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.metrics.TestCorrelations;
+import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -337,7 +337,7 @@ class LocalTrainerIT {
   void shouldNameNeuronLoopAndStepWhereTrainingDiverges() throws IOException {
     SmallExperiment experiment = experiment("e", "penlambda = 1e-9, penmu = 0");
     assertThatThrownBy(() -> experiment.train(30, null, 2))
-        .isInstanceOf(io.entrain.learning.DivergenceException.class)
+        .isInstanceOf(io.entrain.engine.learning.DivergenceException.class)
         .hasMessageMatching("loop \\d+: the error of neuron \\d+ at step \\d+ is .*");
   }
 

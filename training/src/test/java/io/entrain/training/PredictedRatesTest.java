@@ -3,10 +3,10 @@ package io.entrain.training;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.entrain.initialisation.InitOptions;
-import io.entrain.initialisation.InitReport;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.parallel.ProgressListener;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.initialisation.InitReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.simulation.TrialTime;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.TrialTime;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package io.entrain.training;
 
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.parallel.ProgressListener;
-import io.entrain.recording.TargetSource;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.recordings.TargetSource;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.initialisation.InitOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

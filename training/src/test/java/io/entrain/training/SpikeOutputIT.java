@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.metrics.SpikeFormat;
-import io.entrain.metrics.TestResults;
-import io.entrain.parallel.ProgressListener;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

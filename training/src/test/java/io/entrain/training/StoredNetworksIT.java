@@ -2,13 +2,13 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.RestorePoint;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.Directories;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.parallel.ProgressListener;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.initialisation.InitOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,14 +3,14 @@ package io.entrain.training;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.GuidanceConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.input.TaskSequence;
-import io.entrain.plugin.PluginLoader;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

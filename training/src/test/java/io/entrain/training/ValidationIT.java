@@ -2,14 +2,14 @@ package io.entrain.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.RestorePoint;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.metrics.TestCorrelations;
-import io.entrain.metrics.TestResults;
-import io.entrain.parallel.ProgressListener;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.metrics.TestCorrelations;
+import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

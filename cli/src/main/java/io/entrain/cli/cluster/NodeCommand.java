@@ -14,7 +14,7 @@ import io.entrain.cluster.security.Addresses;
 import io.entrain.cluster.security.HostUnavailableException;
 import io.entrain.config.ConfigException;
 import io.entrain.job.SlowProcessor;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

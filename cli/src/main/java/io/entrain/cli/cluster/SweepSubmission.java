@@ -11,7 +11,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.ConfigException;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.Sha256;
-import io.entrain.sweep.NetworkResult;
+import io.entrain.job.variant.NetworkResult;
 import io.entrain.training.TrainOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;

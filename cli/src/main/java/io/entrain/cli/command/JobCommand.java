@@ -6,7 +6,7 @@ import io.entrain.cli.option.GpuOption;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.JobOutputs;
 import io.entrain.cli.output.Screen;
-import io.entrain.plot.Format;
+import io.entrain.cli.plot.Format;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.FitRequest;

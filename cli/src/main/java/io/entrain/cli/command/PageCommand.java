@@ -2,9 +2,9 @@ package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.output.ExitCode;
-import io.entrain.provenance.Release;
-import io.entrain.report.PageServer;
 import io.entrain.request.OptionConverters;
+import io.entrain.result.provenance.Release;
+import io.entrain.result.report.PageServer;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;

@@ -4,7 +4,7 @@ import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.Screen;
-import io.entrain.plot.Format;
+import io.entrain.cli.plot.Format;
 import io.entrain.request.OptionConverters;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

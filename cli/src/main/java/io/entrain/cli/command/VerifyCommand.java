@@ -1,18 +1,18 @@
 package io.entrain.cli.command;
 
-import io.entrain.checkpoint.CheckpointComparison;
-import io.entrain.checkpoint.CheckpointLocation;
-import io.entrain.checkpoint.ComparisonReport;
 import io.entrain.cli.option.BackendOption;
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.config.Precision;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.request.OptionConverters;
-import io.entrain.simulation.Backend;
-import io.entrain.verify.CaseReport;
-import io.entrain.verify.CaseVerifier;
-import io.entrain.verify.VerifyOptions;
+import io.entrain.training.checkpoint.CheckpointComparison;
+import io.entrain.training.checkpoint.CheckpointLocation;
+import io.entrain.training.checkpoint.ComparisonReport;
+import io.entrain.training.verify.CaseReport;
+import io.entrain.training.verify.CaseVerifier;
+import io.entrain.training.verify.VerifyOptions;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.entrain.cli.option;
 
-import io.entrain.simulation.Backend;
+import io.entrain.engine.simulation.Backend;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;

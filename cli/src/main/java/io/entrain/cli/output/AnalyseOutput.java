@@ -2,11 +2,11 @@ package io.entrain.cli.output;
 
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
+import io.entrain.cli.plot.Format;
+import io.entrain.engine.linalg.Quantiles;
 import io.entrain.job.AnalyseJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.Warning;
-import io.entrain.linalg.Quantiles;
-import io.entrain.plot.Format;
 import io.entrain.result.Document;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package io.entrain.cli.output;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.cli.plot.Format;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.files.Json;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CompareRatesJob;
-import io.entrain.plot.Format;
 import io.entrain.result.Document;
 import java.util.List;
 import java.util.Map;

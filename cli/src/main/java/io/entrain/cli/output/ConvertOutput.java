@@ -1,16 +1,16 @@
 package io.entrain.cli.output;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.conversion.Choice;
-import io.entrain.conversion.Conversion;
 import io.entrain.files.SafeText;
 import io.entrain.job.Warning;
 import io.entrain.job.convert.ConvertJob;
-import io.entrain.recording.ConvertedRecording;
-import io.entrain.recording.ConvertedRecording.Timing;
-import io.entrain.recording.SessionNotes;
-import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.SessionNotes;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.conversion.Choice;
+import io.entrain.recordings.conversion.Conversion;
 import io.entrain.request.ConvertRequest;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.entrain.cli.output;
 
+import io.entrain.engine.simulation.Backend;
 import io.entrain.files.SafeText;
-import io.entrain.provenance.Release;
-import io.entrain.simulation.Backend;
+import io.entrain.result.provenance.Release;
 import io.entrain.training.DeviceCheck.Comparison;
 import io.entrain.training.DeviceEvidence;
 import java.util.ArrayList;

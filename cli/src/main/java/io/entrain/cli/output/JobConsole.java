@@ -1,23 +1,23 @@
 package io.entrain.cli.output;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.cli.plot.FigureFiles;
+import io.entrain.cli.plot.Format;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
-import io.entrain.initialisation.InitReport;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.Warning;
-import io.entrain.output.OutputCheck;
-import io.entrain.plot.FigureFiles;
-import io.entrain.plot.Format;
 import io.entrain.result.Attachment;
 import io.entrain.result.Document;
+import io.entrain.training.initialisation.InitReport;
+import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

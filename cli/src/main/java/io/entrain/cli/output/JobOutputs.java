@@ -1,5 +1,7 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.plot.FigureException;
+import io.entrain.cli.plot.Format;
 import io.entrain.cluster.job.JobOutput;
 import io.entrain.config.ConfigException;
 import io.entrain.job.AnalyseJob;
@@ -23,9 +25,6 @@ import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.output.OutputCheck;
-import io.entrain.plot.FigureException;
-import io.entrain.plot.Format;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.ConvertRequest;
@@ -43,6 +42,7 @@ import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;

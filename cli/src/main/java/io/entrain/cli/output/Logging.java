@@ -50,7 +50,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
   /** Writes to standard error how many threads simulate, and why. */
   public static void showChoiceOfThreads() {
-    Logger logger = context().getLogger("io.entrain.simulation");
+    Logger logger = context().getLogger("io.entrain.engine.simulation");
     logger.detachAndStopAllAppenders();
     logger.addAppender(started(context(), standardError()));
     logger.setAdditive(false);

@@ -38,7 +38,7 @@ public final class ProgressLines implements AutoCloseable {
     }, delayMs, TimeUnit.MILLISECONDS);
   }
 
-  /** As {@link io.entrain.parallel.ProgressListener#advanced}. */
+  /** As {@link io.entrain.engine.parallel.ProgressListener#advanced}. */
   public synchronized void advanced(String current, long finished, long steps) {
     if (!current.equals(phase)) {
       phase = current;

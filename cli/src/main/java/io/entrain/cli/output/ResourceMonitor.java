@@ -1,9 +1,9 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.resources.ResourceFile;
+import io.entrain.cli.resources.ResourceMeter;
+import io.entrain.cli.resources.ResourceSample;
 import io.entrain.files.DataFileException;
-import io.entrain.resources.ResourceFile;
-import io.entrain.resources.ResourceMeter;
-import io.entrain.resources.ResourceSample;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.entrain.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.entrain.checkpoint.TaskCorrelations;
-import io.entrain.metrics.Validation;
 import io.entrain.result.Words;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.Validation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -6,7 +6,7 @@ import io.entrain.job.ImportJob;
 import io.entrain.job.fit.ListedResult;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
-import io.entrain.provenance.StoredResult;
+import io.entrain.result.provenance.StoredResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,13 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.plot.Format;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.plot.Format;
+import io.entrain.job.variant.Combination;
+import io.entrain.job.variant.NetworkResult;
+import io.entrain.job.variant.NetworkResult.State;
 import io.entrain.result.Document;
-import io.entrain.sweep.Combination;
-import io.entrain.sweep.NetworkResult;
-import io.entrain.sweep.NetworkResult.State;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.plot.DirectoryFigures;
+import io.entrain.cli.plot.Format;
 import io.entrain.job.TestJob;
-import io.entrain.metrics.TestCorrelations;
-import io.entrain.metrics.TestResults;
-import io.entrain.plot.DirectoryFigures;
-import io.entrain.plot.Format;
 import io.entrain.result.Document;
+import io.entrain.training.metrics.TestCorrelations;
+import io.entrain.training.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;

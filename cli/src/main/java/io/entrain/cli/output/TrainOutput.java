@@ -1,16 +1,16 @@
 package io.entrain.cli.output;
 
-import io.entrain.checkpoint.RestorePoint;
+import io.entrain.cli.plot.Format;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.TrainJob;
-import io.entrain.plot.Format;
-import io.entrain.provenance.Release;
-import io.entrain.report.PageServer;
-import io.entrain.simulation.Backend;
+import io.entrain.result.provenance.Release;
+import io.entrain.result.report.PageServer;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.plot.Format;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
@@ -8,7 +9,6 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TimeJump;
-import io.entrain.plot.Format;
 import io.entrain.result.Document;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;

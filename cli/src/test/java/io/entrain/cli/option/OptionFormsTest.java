@@ -3,11 +3,11 @@ package io.entrain.cli.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.request.NeuronList;
 import io.entrain.request.OptionConverters;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

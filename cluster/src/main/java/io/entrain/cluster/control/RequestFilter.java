@@ -38,7 +38,7 @@ import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.transfer.Parts;
 import io.entrain.files.SafeText;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

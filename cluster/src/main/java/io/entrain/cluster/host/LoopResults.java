@@ -2,7 +2,7 @@ package io.entrain.cluster.host;
 
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.ShardProtocol;
-import io.entrain.metrics.PartSummary;
+import io.entrain.training.metrics.PartSummary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.entrain.cluster.job;
 
 import io.entrain.cluster.memory.HeapBudget;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.OtherNodes;
-import io.entrain.simulation.Backend;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

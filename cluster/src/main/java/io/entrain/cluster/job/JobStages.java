@@ -1,5 +1,6 @@
 package io.entrain.cluster.job;
 
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -15,8 +16,6 @@ import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.output.OutputCheck;
-import io.entrain.parallel.ProgressListener;
 import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.InitRequest;
@@ -24,6 +23,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;

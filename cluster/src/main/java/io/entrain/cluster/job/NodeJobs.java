@@ -9,7 +9,7 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.files.Directories;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
-import io.entrain.provenance.SentDirectory;
+import io.entrain.result.provenance.SentDirectory;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.entrain.cluster.link;
 
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.SpikeList;
 
 /** The spikes of one node in successive steps of a trial, at most those of one synaptic delay. The object is reused. */
 public final class SpikeBatch {

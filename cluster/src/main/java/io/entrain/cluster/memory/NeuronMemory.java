@@ -7,11 +7,11 @@ import io.entrain.config.NumericsConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.catalog.ArgumentCatalog;
-import io.entrain.experiment.ExperimentGenerator;
+import io.entrain.engine.simulation.NetworkMemory;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NetworkMemory;
-import io.entrain.simulation.NetworkSize;
 import io.entrain.training.DataSizes;
+import io.entrain.training.experiment.ExperimentGenerator;
 import java.util.stream.Stream;
 
 /**

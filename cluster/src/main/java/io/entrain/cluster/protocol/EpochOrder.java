@@ -1,6 +1,6 @@
 package io.entrain.cluster.protocol;
 
-import io.entrain.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

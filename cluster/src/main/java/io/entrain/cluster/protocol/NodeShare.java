@@ -1,8 +1,8 @@
 package io.entrain.cluster.protocol;
 
-import io.entrain.metrics.PartSummary;
 import io.entrain.network.NeuronRange;
 import io.entrain.training.ShardTime;
+import io.entrain.training.metrics.PartSummary;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -3,13 +3,13 @@ package io.entrain.cluster.protocol;
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.CheckpointPart;
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
-import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointPart;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.metrics.PartSummary;
 import java.util.List;
 import java.util.Map;
 

@@ -1,12 +1,12 @@
 package io.entrain.cluster.run;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.learning.DivergenceException;
+import io.entrain.engine.simulation.DeviceFailedException;
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.RunLockedException;
 import io.entrain.job.FailedFitException;
-import io.entrain.learning.DivergenceException;
-import io.entrain.simulation.DeviceFailedException;
-import io.entrain.simulation.NetworkPartLostException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

@@ -1,6 +1,6 @@
 package io.entrain.cluster.run;
 
-import io.entrain.checkpoint.RestorePoint;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.entrain.cluster.run;
 
 import io.entrain.config.ConfigException;
-import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.SafeText;
+import io.entrain.training.experiment.ExperimentIdentity;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

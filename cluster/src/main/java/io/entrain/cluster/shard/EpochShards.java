@@ -1,8 +1,8 @@
 package io.entrain.cluster.shard;
 
-import io.entrain.checkpoint.ExperimentDigest;
-import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.metrics.PartSummary;
 import java.util.Map;
 
 /**
@@ -33,7 +33,7 @@ public interface EpochShards extends AutoCloseable {
   /**
    * Runs one shard through a loop, on the calling thread. All shards must run the loop at the same time, each on its own thread.
    *
-   * @throws io.entrain.simulation.NetworkPartLostException if the loop was aborted or a node was lost
+   * @throws io.entrain.engine.simulation.NetworkPartLostException if the loop was aborted or a node was lost
    */
   PartSummary run(int shard, PlannedLoop loop);
 

@@ -1,9 +1,9 @@
 package io.entrain.cluster.shard;
 
-import io.entrain.initialisation.InitialPassRunner;
-import io.entrain.metrics.PartSummary;
-import io.entrain.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.initialisation.InitialPassRunner;
+import io.entrain.training.metrics.PartSummary;
 
 /** Shards of an epoch for the initial pass, which is their loop 0. */
 record InitialPassShards(InitialPassRunner runner, boolean onGpus, EpochLinks links) implements EpochShards {

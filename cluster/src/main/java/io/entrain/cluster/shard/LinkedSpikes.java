@@ -4,10 +4,10 @@ import io.entrain.cluster.link.LinkEpoch;
 import io.entrain.cluster.link.LinkException;
 import io.entrain.cluster.link.LinkMesh;
 import io.entrain.cluster.link.SpikeBatch;
+import io.entrain.engine.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.RemoteSpikes;
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NetworkPartLostException;
-import io.entrain.simulation.RemoteSpikes;
-import io.entrain.synapse.SpikeList;
 import java.util.List;
 
 /** Exchanges spikes with the other nodes over the links of an epoch, for the simulation. */

@@ -8,9 +8,9 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.entrain.cluster.protocol.Failure;
-import io.entrain.learning.DivergenceException;
-import io.entrain.metrics.PartSummary;
+import io.entrain.engine.learning.DivergenceException;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.metrics.PartSummary;
 
 /**
  * Runs one shard of the network. During a loop, the shard exchanges spikes with all other shards, once in every synaptic delay and before

@@ -1,7 +1,7 @@
 package io.entrain.cluster.shard;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.CheckpointPart;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointPart;
 import java.util.function.Function;
 
 /**

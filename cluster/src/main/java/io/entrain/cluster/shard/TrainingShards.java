@@ -1,14 +1,14 @@
 package io.entrain.cluster.shard;
 
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.ExperimentDigest;
-import io.entrain.metrics.PartSummary;
+import io.entrain.engine.simulation.LearnedState;
+import io.entrain.engine.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.WeightDigest;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.LearnedState;
-import io.entrain.simulation.NetworkPartLostException;
-import io.entrain.simulation.WeightDigest;
 import io.entrain.training.NetworkTrainer;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.metrics.PartSummary;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,11 @@
 package io.entrain.cluster.shard;
 
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.job.task.TrialFolder;
-import io.entrain.metrics.PartSummary;
-import io.entrain.simulation.NetworkPartLostException;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.RemoteTrials;
 import io.entrain.training.ShardTrials;
+import io.entrain.training.metrics.PartSummary;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 

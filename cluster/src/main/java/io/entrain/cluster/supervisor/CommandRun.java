@@ -1,18 +1,18 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.store.EpochClaim;
-import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.training.StartingPoint;
 import io.entrain.training.TaskChoice;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingPlan;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.ExperimentIdentity;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointPart;
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.ShardProtocol;
-import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.ShardTime;
+import io.entrain.training.checkpoint.CheckpointPart;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.metrics.PartSummary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

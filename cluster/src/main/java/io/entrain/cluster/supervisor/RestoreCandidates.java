@@ -1,10 +1,10 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.Checkpoint;
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.CheckpointStore;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.training.checkpoint.Checkpoint;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,5 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointId;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.placement.ShardPlacement;
@@ -20,10 +19,11 @@ import io.entrain.cluster.supervisor.RunPhase.NoEpoch;
 import io.entrain.cluster.supervisor.TrainingSupervisor.Effect;
 import io.entrain.cluster.supervisor.TrainingSupervisor.NodeRequest;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.initialisation.InitReport;
 import io.entrain.training.LearningWarnings;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.initialisation.InitReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.training.checkpoint.TaskCorrelations;
 import java.time.Duration;
 
 /** What the run is doing at the moment. */

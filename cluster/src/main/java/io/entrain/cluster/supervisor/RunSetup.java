@@ -1,10 +1,10 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.plugin.PluginLoader;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,7 +1,5 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
@@ -19,6 +17,8 @@ import io.entrain.training.StartingPoint;
 import io.entrain.training.TaskChoice;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingPlan;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunState;
@@ -9,6 +7,8 @@ import io.entrain.training.StartingPoint;
 import io.entrain.training.TaskChoice;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingPlan;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.util.Optional;
 
 /** The state of a run, for its supervisor. Kept on disk if other nodes can take over the run. Does blocking I/O. Not thread-safe. */

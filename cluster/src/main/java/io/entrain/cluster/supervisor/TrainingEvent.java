@@ -5,9 +5,9 @@ import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
-import io.entrain.initialisation.InitReport;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
+import io.entrain.training.initialisation.InitReport;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.entrain.cluster.transfer;
 
-import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.Directories;
 import io.entrain.training.LearningCurveFile;
+import io.entrain.training.checkpoint.CheckpointStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;

@@ -3,7 +3,7 @@ package io.entrain.cluster.transfer;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
-import io.entrain.provenance.SentDirectory;
+import io.entrain.result.provenance.SentDirectory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.entrain.files.Json;
 import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
-import io.entrain.provenance.SentDirectory;
+import io.entrain.result.provenance.SentDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

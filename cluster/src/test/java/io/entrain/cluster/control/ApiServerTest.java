@@ -25,7 +25,7 @@ import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.HostCheck;
 import io.entrain.cluster.security.LoopbackCertificates;
 import io.entrain.cluster.security.TlsMaterial;
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.io.InputStream;

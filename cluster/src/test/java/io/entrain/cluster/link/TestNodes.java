@@ -1,7 +1,7 @@
 package io.entrain.cluster.link;
 
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.SpikeList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

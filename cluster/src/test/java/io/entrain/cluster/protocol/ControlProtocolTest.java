@@ -3,7 +3,6 @@ package io.entrain.cluster.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static picocli.CommandLine.populateCommand;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunState;
@@ -16,6 +15,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

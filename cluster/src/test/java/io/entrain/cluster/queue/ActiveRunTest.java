@@ -17,7 +17,7 @@ import io.entrain.cluster.run.operation.OperationLog;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.supervisor.TrainingEvent;
 import io.entrain.cluster.supervisor.TrainingSupervisor;
-import io.entrain.experiment.ExperimentIdentity;
+import io.entrain.training.experiment.ExperimentIdentity;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -2,14 +2,14 @@ package io.entrain.cluster.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
-import io.entrain.metrics.Validation;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
+import io.entrain.training.checkpoint.TaskCorrelations;
+import io.entrain.training.metrics.Validation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.learning.DivergenceException;
+import io.entrain.engine.simulation.DeviceFailedException;
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.RunLock;
-import io.entrain.learning.DivergenceException;
-import io.entrain.simulation.DeviceFailedException;
-import io.entrain.simulation.NetworkPartLostException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;

@@ -4,8 +4,8 @@ import static io.entrain.cluster.run.Samples.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.config.ConfigException;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Instant;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

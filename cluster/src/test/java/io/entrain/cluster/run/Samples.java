@@ -1,8 +1,8 @@
 package io.entrain.cluster.run;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.files.LockOwner;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.time.Duration;
 import java.time.Instant;
 

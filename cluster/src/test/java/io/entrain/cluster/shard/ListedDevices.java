@@ -1,9 +1,9 @@
 package io.entrain.cluster.shard;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.PartitionFactory;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.PartitionFactory;
 import java.util.Optional;
 
 /** A backend that only counts its devices; processors simulate. */

@@ -8,10 +8,10 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.DeviceFailedException;
-import io.entrain.simulation.NetworkPartLostException;
-import io.entrain.simulation.NetworkSize;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.DeviceFailedException;
+import io.entrain.engine.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.NetworkSize;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,6 @@ package io.entrain.cluster.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.CheckpointPart;
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.protocol.EpochKind;
 import io.entrain.cluster.protocol.EpochOrder;
 import io.entrain.cluster.protocol.Failure;
@@ -13,6 +11,8 @@ import io.entrain.cluster.protocol.ShardProtocol;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.network.NeuronRange;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.CheckpointPart;
+import io.entrain.training.checkpoint.ExperimentDigest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package io.entrain.cluster.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.CheckpointStore;
 import io.entrain.cluster.SmallNetwork;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunState;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.plugin.PluginLoader;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.plugin.PluginLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunEntry;
-import io.entrain.experiment.ExperimentIdentity;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.experiment.ExperimentIdentity;
 import java.time.Instant;
 
 /** A submitted run for tests. */

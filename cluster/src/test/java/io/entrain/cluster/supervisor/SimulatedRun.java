@@ -1,8 +1,5 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.CheckpointId;
-import io.entrain.checkpoint.ExperimentDigest;
-import io.entrain.checkpoint.TaskCorrelations;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.EpochKind;
@@ -18,6 +15,9 @@ import io.entrain.cluster.supervisor.JournalActor.Origin;
 import io.entrain.cluster.supervisor.TrainingSupervisor.Effect;
 import io.entrain.cluster.supervisor.TrainingSupervisor.NodeRequest;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.CheckpointId;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.checkpoint.TaskCorrelations;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.entrain.cluster.supervisor;
 
 import io.entrain.cluster.shard.EpochShards;
 import io.entrain.cluster.shard.StateCopy;
-import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.metrics.PartSummary;
 
 /** Shards that write the checkpoint of a loop only after they have run the next loop. */
 final class SlowlyWrittenShards extends WrappedShards {

@@ -1,10 +1,10 @@
 package io.entrain.cluster.supervisor;
 
-import io.entrain.checkpoint.ExperimentDigest;
 import io.entrain.cluster.shard.EpochShards;
 import io.entrain.cluster.shard.StateCopy;
-import io.entrain.metrics.PartSummary;
 import io.entrain.training.PlannedLoop;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import io.entrain.training.metrics.PartSummary;
 
 /** Shards that forward all calls to others. Tests override some of the methods. */
 class WrappedShards implements EpochShards {

@@ -1,7 +1,7 @@
 package io.entrain.config.loading;
 
 import io.entrain.config.Parameter;
-import io.entrain.upgrade.EarlierParameters;
+import io.entrain.config.upgrade.EarlierParameters;
 import java.util.Map;
 
 /**

@@ -1,9 +1,9 @@
 package io.entrain.config.loading;
 
 import io.entrain.config.expression.ValueException;
+import io.entrain.config.upgrade.EarlierParameters;
 import io.entrain.files.PortablePaths;
 import io.entrain.files.Sha256;
-import io.entrain.upgrade.EarlierParameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

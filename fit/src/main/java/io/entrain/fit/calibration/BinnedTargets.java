@@ -1,8 +1,8 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 

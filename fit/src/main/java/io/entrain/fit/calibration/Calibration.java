@@ -2,7 +2,6 @@ package io.entrain.fit.calibration;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.TimeConfig;
-import io.entrain.experiment.Experiment;
 import io.entrain.fit.calibration.CouplingFallback.Removal;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.TrialBudget;
@@ -10,6 +9,7 @@ import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.fit.variability.VariabilityErrors;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrialBatch;
+import io.entrain.training.experiment.Experiment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

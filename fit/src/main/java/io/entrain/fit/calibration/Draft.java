@@ -1,9 +1,9 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TargetPlan;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TargetPlan;
 
 /**
  * A network before its calibration, whose targets come from Ricciardi's formula, and the rates that these targets stand for.

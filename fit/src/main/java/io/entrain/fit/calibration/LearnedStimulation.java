@@ -1,12 +1,12 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.engine.linalg.BitSets;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingSet;
-import io.entrain.linalg.BitSets;
-import io.entrain.linalg.Vectors;
-import io.entrain.metrics.TestResults;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.metrics.TestResults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

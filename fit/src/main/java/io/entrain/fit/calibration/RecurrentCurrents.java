@@ -1,10 +1,10 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.simulation.NetworkModel;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 

@@ -1,16 +1,16 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TaskTables;
+import io.entrain.engine.learning.ChangePenalty;
+import io.entrain.engine.linalg.CholeskyInverse;
+import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.fit.data.RateTable;
-import io.entrain.learning.ChangePenalty;
-import io.entrain.linalg.CholeskyInverse;
-import io.entrain.linalg.SparseMatrix;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.simulation.NetworkModel;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TaskTables;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

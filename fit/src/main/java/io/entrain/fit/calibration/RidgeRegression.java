@@ -1,9 +1,9 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.linalg.CholeskyInverse;
-import io.entrain.linalg.SparseMatrix;
-import io.entrain.linalg.Vectors;
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.linalg.CholeskyInverse;
+import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;

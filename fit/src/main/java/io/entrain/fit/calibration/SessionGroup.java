@@ -3,7 +3,7 @@ package io.entrain.fit.calibration;
 import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.network.NeuronRange;
-import io.entrain.recording.SessionPart;
+import io.entrain.recordings.SessionPart;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

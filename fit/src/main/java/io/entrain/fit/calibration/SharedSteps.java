@@ -1,11 +1,11 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.fit.variability.VariabilityFit;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Lazy;
+import io.entrain.training.experiment.Experiment;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
+import io.entrain.training.experiment.Experiment;
 import java.util.List;
 
 /** A step on the way from the draft to the network of a pilot run, or to the calibrated network. */

@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,14 +1,14 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.linalg.Roots;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.Roots;
-import io.entrain.recording.CellTypes;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.DoseResponse;
-import io.entrain.recording.LocalCircuit;
-import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.CellTypes;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.DoseResponse;
+import io.entrain.recordings.LocalCircuit;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.experiment.Experiment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;

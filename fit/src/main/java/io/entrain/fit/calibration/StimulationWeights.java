@@ -1,13 +1,13 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.learning.ChangePenalty;
+import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.data.RateTable;
-import io.entrain.learning.ChangePenalty;
-import io.entrain.linalg.SparseMatrix;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.recording.CellTypes;
+import io.entrain.recordings.CellTypes;
+import io.entrain.training.experiment.Experiment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

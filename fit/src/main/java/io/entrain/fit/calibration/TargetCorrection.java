@@ -1,12 +1,12 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.experiment.Experiment;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TaskTables;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.NeuronTable;
-import io.entrain.parallel.Parallel;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TaskTables;
 import java.util.List;
 
 /** Computes new target currents for a network, in units of the threshold. */

@@ -1,6 +1,6 @@
 package io.entrain.fit.data;
 
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

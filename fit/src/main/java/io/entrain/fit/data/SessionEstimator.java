@@ -1,7 +1,7 @@
 package io.entrain.fit.data;
 
-import io.entrain.parallel.ProgressListener;
-import io.entrain.recording.SessionPart;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.recordings.SessionPart;
 import java.util.List;
 
 /** An estimate from the training trials of one session, or of a few small ones. It is a record, so any process can compute it. */

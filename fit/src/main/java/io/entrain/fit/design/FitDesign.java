@@ -1,8 +1,8 @@
 package io.entrain.fit.design;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import io.entrain.coupling.CouplingWeights;
-import io.entrain.recording.Stimulation;
+import io.entrain.fit.coupling.CouplingWeights;
+import io.entrain.recordings.Stimulation;
 import io.entrain.training.TrainOptions;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;

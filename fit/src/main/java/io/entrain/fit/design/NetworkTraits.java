@@ -1,10 +1,10 @@
 package io.entrain.fit.design;
 
 import io.entrain.config.ExperimentConfig;
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.ExperimentDirectory;
-import io.entrain.experiment.ExperimentFiles;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.entrain.fit.events;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingTrials;
-import io.entrain.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

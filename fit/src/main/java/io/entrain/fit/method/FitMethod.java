@@ -11,7 +11,7 @@ import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.network.CouplingStart;
 import io.entrain.fit.network.NetworkRequest;
-import io.entrain.metrics.RecordedUnits;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;

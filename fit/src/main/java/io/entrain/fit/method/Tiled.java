@@ -14,7 +14,7 @@ import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
-import io.entrain.metrics.RecordedUnits;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -1,12 +1,12 @@
 package io.entrain.fit.network;
 
-import io.entrain.coupling.CouplingEstimate;
+import io.entrain.engine.parallel.Lazy;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.fit.coupling.CouplingEstimate;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.variability.RecordedVariability;
-import io.entrain.parallel.Lazy;
-import io.entrain.parallel.ProgressListener;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

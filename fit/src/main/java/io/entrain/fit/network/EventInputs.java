@@ -9,7 +9,7 @@ import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.fit.rates.ResponseSharpness;
 import io.entrain.input.EventResponses;
 import io.entrain.input.ResponseWidths;
-import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recordings.TrialEvents.Event;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

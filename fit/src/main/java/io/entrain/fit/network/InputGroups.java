@@ -1,9 +1,9 @@
 package io.entrain.fit.network;
 
-import io.entrain.coupling.CouplingEstimator;
-import io.entrain.learning.LaneLayout;
-import io.entrain.linalg.Quantiles;
-import io.entrain.linalg.SparseMatrix;
+import io.entrain.engine.learning.LaneLayout;
+import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.fit.coupling.CouplingEstimator;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;

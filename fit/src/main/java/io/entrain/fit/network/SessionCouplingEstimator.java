@@ -1,11 +1,11 @@
 package io.entrain.fit.network;
 
-import io.entrain.coupling.CouplingEstimate;
-import io.entrain.coupling.CouplingEstimator;
+import io.entrain.fit.coupling.CouplingEstimate;
+import io.entrain.fit.coupling.CouplingEstimator;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
-import io.entrain.recording.SessionPart;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.Stimulation;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;

@@ -1,8 +1,8 @@
 package io.entrain.fit.network;
 
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.coupling.Couplings;
-import io.entrain.recording.SessionPart;
+import io.entrain.fit.coupling.Couplings;
+import io.entrain.recordings.SessionPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package io.entrain.fit.pulses;
 
-import io.entrain.experiment.EventIntervals;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
 import io.entrain.random.RandomStream;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.experiment.EventIntervals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package io.entrain.fit.pulses;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
 import java.util.function.IntUnaryOperator;
 
 /**

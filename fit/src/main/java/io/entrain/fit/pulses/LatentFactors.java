@@ -1,8 +1,8 @@
 package io.entrain.fit.pulses;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.TruncatedSvd;
-import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;

@@ -1,20 +1,20 @@
 package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.experiment.Experiment;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.RidgeRegression;
 import io.entrain.fit.calibration.TargetFormula;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.RealArray;
-import io.entrain.linalg.Vectors;
-import io.entrain.metrics.RecordedUnits;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.recording.Stimulation;
-import io.entrain.simulation.NetworkModel;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.entrain.fit.pulses;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.Stimulation;
 import java.util.Arrays;
 import java.util.List;
 

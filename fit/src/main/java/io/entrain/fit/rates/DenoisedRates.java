@@ -2,8 +2,8 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SessionBaseline;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.linalg.RealArray;
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Arrays;

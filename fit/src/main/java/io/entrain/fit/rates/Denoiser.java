@@ -2,8 +2,8 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.config.expression.ValueText;
-import io.entrain.linalg.Vectors;
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

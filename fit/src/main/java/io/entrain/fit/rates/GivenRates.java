@@ -1,11 +1,11 @@
 package io.entrain.fit.rates;
 
 import io.entrain.fit.data.RateTable;
-import io.entrain.recording.RecordedTableReader;
-import io.entrain.recording.RecordedTables;
-import io.entrain.recording.TableSize;
-import io.entrain.recording.TargetSource;
-import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recordings.RecordedTableReader;
+import io.entrain.recordings.RecordedTables;
+import io.entrain.recordings.TableSize;
+import io.entrain.recordings.TargetSource;
+import io.entrain.recordings.TrialEvents.Event;
 import java.util.List;
 
 /** Mean rates of which nothing else is known: neither trials nor events. */

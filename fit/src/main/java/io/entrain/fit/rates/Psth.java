@@ -1,7 +1,7 @@
 package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains.Trial;
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 

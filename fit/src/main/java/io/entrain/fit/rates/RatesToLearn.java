@@ -1,7 +1,7 @@
 package io.entrain.fit.rates;
 
 import io.entrain.fit.data.RateTable;
-import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recordings.TrialEvents.Event;
 import java.util.List;
 
 /** Firing rates that a network shall learn, and what is known of them. */

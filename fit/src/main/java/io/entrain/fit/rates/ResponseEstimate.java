@@ -2,9 +2,9 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
-import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;

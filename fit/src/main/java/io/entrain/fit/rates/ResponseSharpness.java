@@ -1,9 +1,9 @@
 package io.entrain.fit.rates;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.TrialEvents.Event;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.entrain.fit.rates;
 
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 
 /** Smoothed PSTHs, shrunk across conditions: each moves towards the PSTH of all trials, and the more so the fewer trials it has. */
 final class ShrunkPsth {

@@ -1,10 +1,10 @@
 package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.RateTable;
-import io.entrain.linalg.Vectors;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.Stimulation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.entrain.fit.rates;
 
-import io.entrain.linalg.Vectors;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
 import org.ejml.data.DGrowArray;

@@ -1,7 +1,7 @@
 package io.entrain.fit.variability;
 
+import io.entrain.engine.linalg.Roots;
 import io.entrain.input.RicciardiTransfer;
-import io.entrain.linalg.Roots;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

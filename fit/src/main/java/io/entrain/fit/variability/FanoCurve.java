@@ -2,9 +2,9 @@ package io.entrain.fit.variability;
 
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.TimeCourse;
-import io.entrain.linalg.Quantiles;
-import io.entrain.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.entrain.fit.variability;
 
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;

@@ -2,10 +2,10 @@ package io.entrain.fit.variability;
 
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
-import io.entrain.linalg.Vectors;
-import io.entrain.parallel.Parallel;
 import java.util.List;
 import java.util.Optional;
 

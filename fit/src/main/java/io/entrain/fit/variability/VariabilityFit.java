@@ -1,15 +1,15 @@
 package io.entrain.fit.variability;
 
-import io.entrain.experiment.Experiment;
-import io.entrain.experiment.TaskTables;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TrialCurrents;
-import io.entrain.linalg.RealArray;
-import io.entrain.linalg.SparseMatrix;
-import io.entrain.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TaskTables;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;

@@ -3,12 +3,12 @@ package io.entrain.fit.calibration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.fit.calibration.CouplingFallback.Choice;
 import io.entrain.fit.calibration.CouplingFallback.Extent;
 import io.entrain.fit.calibration.CouplingFallback.Removal;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.network.CouplingOutcome;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;

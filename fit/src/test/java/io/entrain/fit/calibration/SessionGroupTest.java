@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
-import io.entrain.recording.SessionPart;
+import io.entrain.recordings.SessionPart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

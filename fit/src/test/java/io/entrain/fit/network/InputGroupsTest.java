@@ -2,8 +2,8 @@ package io.entrain.fit.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.linalg.BitSets;
-import io.entrain.linalg.SparseMatrix;
+import io.entrain.engine.linalg.BitSets;
+import io.entrain.engine.linalg.SparseMatrix;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

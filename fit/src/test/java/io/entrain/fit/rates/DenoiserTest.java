@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
-import io.entrain.parallel.Parallel;
+import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.fit.data.RateTable;
-import io.entrain.recording.SmoothingKernel;
+import io.entrain.recordings.SmoothingKernel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.fit.data.RateTable;
-import io.entrain.recording.ConvertedRecording.Session;
-import io.entrain.recording.ConvertedRecording.Timing;
-import io.entrain.recording.TrialEvents.Event;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.TrialEvents.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.fit.data.RateTable;
-import io.entrain.recording.Stimulation;
+import io.entrain.recordings.Stimulation;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.stream.IntStream;

@@ -1,13 +1,13 @@
 package io.entrain.gpu.kernel;
 
 import io.entrain.config.Precision;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.DeviceFailedException;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.DeviceFacts;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.MappedBuffer;
-import io.entrain.linalg.RealArray;
-import io.entrain.simulation.DeviceFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package io.entrain.gpu.kernel;
 
+import io.entrain.engine.simulation.DeviceFailedException;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelModule;
 import io.entrain.gpu.driver.MappedBuffer;
-import io.entrain.simulation.DeviceFailedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

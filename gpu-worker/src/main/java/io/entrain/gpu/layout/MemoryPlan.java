@@ -6,12 +6,12 @@ import io.entrain.config.GlifConfig;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.learning.GainState;
+import io.entrain.engine.simulation.NetworkMemory;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.gpu.driver.DeviceFacts;
-import io.entrain.learning.GainState;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NormalTable;
-import io.entrain.simulation.NetworkMemory;
-import io.entrain.simulation.NetworkSize;
 
 /**
  * How much memory of a device a network will need, computed before anything is allocated. A test compares it with what is allocated. It

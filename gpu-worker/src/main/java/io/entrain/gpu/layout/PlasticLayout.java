@@ -1,10 +1,10 @@
 package io.entrain.gpu.layout;
 
-import io.entrain.learning.InputLists;
-import io.entrain.learning.Sharing;
+import io.entrain.engine.learning.InputLists;
+import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.IntUnaryOperator;

@@ -1,11 +1,11 @@
 package io.entrain.gpu.layout;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.synapse.StaticRow;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.synapse.StaticRow;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;

@@ -1,9 +1,9 @@
 package io.entrain.gpu.layout;
 
 import io.entrain.config.Precision;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,9 +1,9 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.CurrentObserver;
+import io.entrain.engine.simulation.RollingAverage;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.simulation.CurrentObserver;
-import io.entrain.simulation.RollingAverage;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,16 +1,16 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.BoundsConfig;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
-import io.entrain.linalg.RealArray;
-import io.entrain.simulation.NetworkModel;
 
-/** Keeps the plastic weights of a range of neurons within bounds, as {@link io.entrain.learning.FloatWeightBounds} does. */
+/** Keeps the plastic weights of a range of neurons within bounds, as {@link io.entrain.engine.learning.FloatWeightBounds} does. */
 final class DeviceBounds {
   /** Inputs that get new multipliers at a time, as in covariances.cuh. */
   static final int ROWS = 8;

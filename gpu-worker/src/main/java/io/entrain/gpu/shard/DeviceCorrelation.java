@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.CorrelationMeter;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.CorrelationMeter;
 import java.lang.foreign.MemorySegment;
 
 /** Measures the correlation of a current with its target on the device, in one trial, with the bits of {@link CorrelationMeter}. */

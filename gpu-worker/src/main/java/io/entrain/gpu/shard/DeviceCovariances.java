@@ -2,13 +2,13 @@ package io.entrain.gpu.shard;
 
 import io.entrain.config.NumericsConfig;
 import io.entrain.config.Precision;
+import io.entrain.engine.learning.GainState;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
-import io.entrain.learning.GainState;
 import org.jspecify.annotations.Nullable;
 
 /** Covariances P in single or double precision, one for each list of inputs. As many updates of P can be pending as on processors. */

@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.DeviceFailedException;
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.MappedBuffer;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.simulation.DeviceFailedException;
-import io.entrain.simulation.NetworkPartLostException;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.ExpectedTraces;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.linalg.RealArray;
-import io.entrain.simulation.ExpectedTraces;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.TrialInputs;
 
 /** The expected spike traces of the feed-forward neurons. The host computes those of the next updates of the weights ahead. */
 final class DeviceExpectedTraces {

@@ -1,13 +1,13 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.TrialSegments;
 import io.entrain.input.FluctuatingCurrents;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.synapse.SynapseConstants;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.simulation.TrialKind;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PresynapticNeurons;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.simulation.TrialKind;
 import org.jspecify.annotations.Nullable;
 
 /** The spikes of the feed-forward neurons in the present segment, on a device that delivers spikes itself. */

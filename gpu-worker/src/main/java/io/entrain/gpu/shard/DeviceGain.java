@@ -1,7 +1,7 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.learning.LearnedRows;
 import io.entrain.gpu.driver.DeviceBuffer;
-import io.entrain.learning.LearnedRows;
 
 /** Computes the gain k of recursive least squares for a range of neurons, and keeps what it needs of earlier updates on the device. */
 interface DeviceGain {

@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.learning.InputPenalties;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
-import io.entrain.learning.InputPenalties;
 
 /**
  * Solves for the gain without a stored P, from the spike traces of the inputs in the last updates. These traces are the rows of the

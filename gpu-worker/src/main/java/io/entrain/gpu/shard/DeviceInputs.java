@@ -1,13 +1,13 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.PresynapticNeurons;
 import io.entrain.gpu.layout.SpikeTargets;
-import io.entrain.learning.Sharing;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NetworkModel;
 
 /**
  * The inputs of a range of neurons: their synapses and plastic weights. Partitions that do not learn may share them.

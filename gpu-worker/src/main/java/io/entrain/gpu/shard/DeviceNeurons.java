@@ -2,6 +2,10 @@ package io.entrain.gpu.shard;
 
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.simulation.TrialKind;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
@@ -10,11 +14,7 @@ import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.simulation.TrialKind;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 

@@ -3,15 +3,15 @@ package io.entrain.gpu.shard;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.NoiseModel;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.TrialInputs.NoiseSource;
+import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NoiseCounter;
 import io.entrain.random.NormalTable;
-import io.entrain.simulation.TrialInputs.NoiseSource;
-import io.entrain.synapse.NeuronBlock;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

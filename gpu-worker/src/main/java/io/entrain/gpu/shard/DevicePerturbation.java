@@ -1,11 +1,11 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NeuronPerturbation;
 
 /** A change to some neurons of a range in a part of a trial. */
 final class DevicePerturbation {

@@ -1,13 +1,13 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.Precision;
+import io.entrain.engine.learning.LearnedRows;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.learning.LearnedRows;
-import io.entrain.linalg.RealArray;
 import java.lang.foreign.MemorySegment;
 
 /**

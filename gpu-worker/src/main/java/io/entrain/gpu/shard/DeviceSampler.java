@@ -2,8 +2,8 @@ package io.entrain.gpu.shard;
 
 import io.entrain.config.RollingWindow;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.simulation.CurrentObserver;
 import io.entrain.gpu.driver.KernelArguments;
-import io.entrain.simulation.CurrentObserver;
 
 /**
  * Samples a current on the device during one trial. As in {@link RollingAverage}, successive samples that belong to the same rows of the

@@ -1,11 +1,11 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.StimulusRows;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.linalg.RealArray;
-import io.entrain.simulation.StimulusRows;
 import org.jspecify.annotations.Nullable;
 
 /**

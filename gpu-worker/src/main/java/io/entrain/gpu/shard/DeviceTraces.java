@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
@@ -7,7 +8,6 @@ import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PresynapticNeurons;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.SynapseConstants;
 
 /**
  * The spike traces r of all presynaptic neurons, including those that other partitions simulate. They follow from the spikes, and are

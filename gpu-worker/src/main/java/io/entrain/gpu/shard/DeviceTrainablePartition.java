@@ -1,17 +1,17 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.FeedForwardTraces;
+import io.entrain.engine.learning.WeightStep;
+import io.entrain.engine.simulation.LearnedState;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.TrainablePartition;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.simulation.TrialKind;
+import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.TrialObserver.RangeObserver;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.learning.WeightStep;
 import io.entrain.network.NeuronTable;
-import io.entrain.simulation.LearnedState;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.TrainablePartition;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.simulation.TrialKind;
-import io.entrain.simulation.TrialObserver;
-import io.entrain.simulation.TrialObserver.RangeObserver;
 import org.jspecify.annotations.Nullable;
 
 /** A range of neurons that a device simulates and trains. */

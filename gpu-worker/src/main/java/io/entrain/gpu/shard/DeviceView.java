@@ -1,10 +1,10 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.RangeView;
-import io.entrain.simulation.TrialObserver;
-import io.entrain.synapse.SpikeList;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.learning.DivergenceException;
+import io.entrain.engine.learning.WeightStep;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
-import io.entrain.learning.DivergenceException;
-import io.entrain.learning.WeightStep;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
-import io.entrain.parallel.Parallel;
 import java.lang.foreign.MemorySegment;
 
 /** The plastic weights of a range of neurons, and their errors in the last update. */

@@ -1,10 +1,10 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.gpu.layout.PresynapticNeurons;
 import io.entrain.gpu.layout.TrialSegments;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.synapse.SpikeList;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

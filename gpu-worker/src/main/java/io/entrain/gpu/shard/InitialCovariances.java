@@ -1,18 +1,18 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.CovarianceConfig;
+import io.entrain.engine.learning.InitialCovariance;
+import io.entrain.engine.learning.InputPenalties;
+import io.entrain.engine.learning.LearnedRows;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.TriangleLayout;
-import io.entrain.learning.InitialCovariance;
-import io.entrain.learning.InputPenalties;
-import io.entrain.learning.LearnedRows;
-import io.entrain.linalg.RealArray;
 import io.entrain.network.SynapseTable;
-import io.entrain.simulation.NetworkModel;
 import java.lang.ref.Reference;
 import java.util.Arrays;
 

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.MappedBuffer;
@@ -7,7 +8,6 @@ import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.NetworkPartLostException;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;

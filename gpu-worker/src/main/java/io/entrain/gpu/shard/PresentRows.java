@@ -1,8 +1,8 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.linalg.RealArray;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
-import io.entrain.synapse.SpikeList;
 
 /**
  * Who fired in some successive steps, on the host. Bit {@code i % 32} of word {@code i / 32} of a step stands for neuron i.

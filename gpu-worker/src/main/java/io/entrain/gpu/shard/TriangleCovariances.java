@@ -1,14 +1,14 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.NumericsConfig;
+import io.entrain.engine.learning.GainState;
+import io.entrain.engine.learning.LearnedRows;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.TriangleLayout;
-import io.entrain.learning.GainState;
-import io.entrain.learning.LearnedRows;
 
 /** A few large covariances P, as fits have them, with a thread for each row. The bits are those of {@link DeviceCovariances}. */
 final class TriangleCovariances implements DeviceGain {

@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.config.Precision;
+import io.entrain.engine.learning.LearnedRows;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.TriangleLayout;
-import io.entrain.learning.LearnedRows;
-import io.entrain.linalg.RealArray;
 
 /**
  * Covariances that a device stores as the host does, so each is copied in one piece.

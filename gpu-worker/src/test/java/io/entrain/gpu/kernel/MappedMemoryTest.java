@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.entrain.config.Precision;
 import io.entrain.gpu.driver.MappedBuffer;
-import io.entrain.ptx.PtxDriver;
+import io.entrain.gpu.ptx.PtxDriver;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.entrain.gpu.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
-import io.entrain.learning.Sharing;
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.HashSet;

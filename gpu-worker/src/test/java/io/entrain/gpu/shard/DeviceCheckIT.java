@@ -2,19 +2,19 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.CheckpointComparison;
-import io.entrain.checkpoint.CheckpointLocation;
-import io.entrain.checkpoint.ComparisonReport;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.gpu.InterpretedGpus;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.plugin.PluginLoader;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
+import io.entrain.gpu.ptx.PtxDriver;
 import io.entrain.training.BackendSpeed;
 import io.entrain.training.DeviceCheck;
 import io.entrain.training.DeviceCheck.Comparison;
 import io.entrain.training.DeviceEvidence;
+import io.entrain.training.checkpoint.CheckpointComparison;
+import io.entrain.training.checkpoint.CheckpointLocation;
+import io.entrain.training.checkpoint.ComparisonReport;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,16 +2,16 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.linalg.RealArray;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.LocalNetworkPart;
+import io.entrain.training.simulation.OnProcessors;
+import io.entrain.engine.simulation.StimulusRows;
+import io.entrain.engine.simulation.TrialInputs;
+import io.entrain.engine.simulation.TrialKind;
+import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.network.NeuronRange;
-import io.entrain.simulation.LocalNetworkPart;
-import io.entrain.simulation.OnProcessors;
-import io.entrain.simulation.StimulusRows;
-import io.entrain.simulation.TrialInputs;
-import io.entrain.simulation.TrialKind;
-import io.entrain.simulation.TrialObserver;
-import io.entrain.verify.ChangedInputs;
-import io.entrain.verify.RandomNetwork;
+import io.entrain.training.verify.ChangedInputs;
+import io.entrain.training.verify.RandomNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,8 +2,8 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.simulation.Backend;
 import io.entrain.gpu.driver.StandInDriver;
-import io.entrain.simulation.Backend;
 import io.entrain.training.TrainingListener;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.PartitionFactory;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.PartitionFactory;
+import io.entrain.gpu.ptx.PtxDriver;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -3,9 +3,9 @@ package io.entrain.gpu.shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.config.Precision;
-import io.entrain.verify.CaseReport;
-import io.entrain.verify.CaseVerifier;
-import io.entrain.verify.VerifyOptions;
+import io.entrain.training.verify.CaseReport;
+import io.entrain.training.verify.CaseVerifier;
+import io.entrain.training.verify.VerifyOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

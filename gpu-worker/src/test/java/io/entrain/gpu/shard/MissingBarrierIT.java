@@ -2,16 +2,16 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.simulation.DeviceFailedException;
+import io.entrain.engine.simulation.LocalNetworkPart;
+import io.entrain.engine.simulation.TrialKind;
+import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.Blocks;
+import io.entrain.gpu.ptx.PtxDriver;
 import io.entrain.network.NeuronRange;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.DeviceFailedException;
-import io.entrain.simulation.LocalNetworkPart;
-import io.entrain.simulation.TrialKind;
-import io.entrain.simulation.TrialObserver;
-import io.entrain.verify.RandomNetwork;
+import io.entrain.training.verify.RandomNetwork;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.node.TestCluster;
 import io.entrain.cluster.node.TestCluster.TestNode;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunState;
-import io.entrain.simulation.Backend;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.training.TrainingListener;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.Precision;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.DeviceFailedException;
 import io.entrain.gpu.InterpretedGpus;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.DeviceFailedException;
+import io.entrain.gpu.ptx.PtxDriver;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;

@@ -2,14 +2,14 @@ package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.parallel.ProgressListener;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
-import io.entrain.simulation.Backend;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
 import java.io.IOException;

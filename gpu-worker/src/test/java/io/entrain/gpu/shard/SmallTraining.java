@@ -1,15 +1,15 @@
 package io.entrain.gpu.shard;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.supervisor.ActorTrainer;
-import io.entrain.initialisation.InitOptions;
-import io.entrain.parallel.ProgressListener;
-import io.entrain.simulation.Backend;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.initialisation.InitOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

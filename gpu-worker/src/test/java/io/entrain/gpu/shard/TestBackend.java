@@ -1,13 +1,13 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.PartitionFactory;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.Blocks;
-import io.entrain.ptx.PtxDriver;
-import io.entrain.simulation.Backend;
-import io.entrain.simulation.NetworkModel;
-import io.entrain.simulation.PartitionFactory;
+import io.entrain.gpu.ptx.PtxDriver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

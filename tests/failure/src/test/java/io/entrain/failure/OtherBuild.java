@@ -1,6 +1,6 @@
 package io.entrain.failure;
 
-import io.entrain.provenance.Release;
+import io.entrain.result.provenance.Release;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -42,7 +42,7 @@ final class OtherBuild {
 
   private static void copy(Path root, JarOutputStream jar) throws IOException {
     List<Path> files;
-    try (Stream<Path> all = Files.walk(root.resolve("io/entrain/provenance"))) {
+    try (Stream<Path> all = Files.walk(root.resolve("io/entrain/result/provenance"))) {
       files = all.filter(Files::isRegularFile).toList();
     }
     for (Path file : files) {

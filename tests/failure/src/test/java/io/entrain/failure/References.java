@@ -1,11 +1,11 @@
 package io.entrain.failure;
 
-import io.entrain.initialisation.InitOptions;
-import io.entrain.parallel.ProgressListener;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
+import io.entrain.training.initialisation.InitOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

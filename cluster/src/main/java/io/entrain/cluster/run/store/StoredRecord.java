@@ -2,9 +2,9 @@ package io.entrain.cluster.run.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.RunRecord;
+import io.entrain.config.upgrade.EarlierRuns;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
-import io.entrain.upgrade.EarlierRuns;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;

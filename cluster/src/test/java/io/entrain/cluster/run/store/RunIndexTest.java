@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunProcess;
 import io.entrain.cluster.run.RunRequest;
@@ -16,6 +15,7 @@ import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.Recoveries;
 import io.entrain.cluster.run.RunCommand;
@@ -24,6 +23,7 @@ import io.entrain.files.LockOwner;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.entrain.cluster.run.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.entrain.checkpoint.RestorePoint;
 import io.entrain.cluster.run.Recoveries;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunOptions;
@@ -14,6 +13,7 @@ import io.entrain.cluster.run.RunTimes;
 import io.entrain.cluster.run.SubmitKey;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.training.TrainOptions;
+import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,0 @@
-/** Internal. Functions that return the figures of results as data. They draw nothing. */
-@NullMarked
-package io.entrain.figure;
-
-import org.jspecify.annotations.NullMarked;

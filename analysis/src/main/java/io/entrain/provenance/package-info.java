@@ -1,5 +1,0 @@
-/** Internal. What a data directory was made from, and how to make it again. */
-@NullMarked
-package io.entrain.provenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Internal. Many networks that differ in seeds and parameters: trained and tested side by side, and summarised. */
-@NullMarked
-package io.entrain.sweep;
-
-import org.jspecify.annotations.NullMarked;

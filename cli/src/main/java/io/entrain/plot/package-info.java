@@ -1,5 +1,0 @@
-/** Internal. Draws figures, which are data, as PDF, SVG or PNG. */
-@NullMarked
-package io.entrain.plot;
-
-import org.jspecify.annotations.NullMarked;

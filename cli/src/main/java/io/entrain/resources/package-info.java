@@ -1,5 +1,0 @@
-/** Internal. Measures processors, memory, power and GPUs during training, and keeps the measurements in {@code resources.csv}. */
-@NullMarked
-package io.entrain.resources;
-
-import org.jspecify.annotations.NullMarked;

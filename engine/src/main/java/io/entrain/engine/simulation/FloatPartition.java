@@ -1,0 +1,263 @@
+// Template: the double-precision twin is generated from this file.
+package io.entrain.engine.simulation;
+
+import io.entrain.cell.FloatCells;
+import io.entrain.config.NoiseModel;
+import io.entrain.config.NumericsConfig;
+import io.entrain.config.SynapticCurrent;
+import io.entrain.config.TimeConfig;
+import io.entrain.engine.learning.FloatPlasticDelivery;
+import io.entrain.engine.learning.FloatPlasticSynapses;
+import io.entrain.engine.learning.NoRows;
+import io.entrain.engine.simulation.TrialObserver.RangeObserver;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatStaticSynapses;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.NeuronBlock;
+import io.entrain.engine.synapse.SpikeList;
+import io.entrain.network.NeuronRange;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition in single precision, for trials without learning. Other threads read its fields in every step, to find its spikes. A step
+ * therefore writes none of them unless it is observed: they would have to be fetched from another processor each time.
+ */
+class FloatPartition implements Partition, RangeView {
+  private static final int BEGIN = FloatNeuronArrays.BEGIN;
+
+  private final TimeConfig time;
+  private final NumericsConfig numerics;
+  private final int delay;
+  private final NeuronBlock[] blocks;
+  private final FloatSynapticCurrents currents;
+  private final FloatCells cells;
+  private final FloatExternalInput external;
+  private final @Nullable FloatNoise noise;
+  private final @Nullable FloatStaticSynapses staticSynapses;
+  private final FloatPlasticSynapses plasticSynapses;
+  private final FloatPlasticDelivery plasticDelivery;
+  private final SpikeList[] spikes;
+  private final int[] counts;
+  private final int[] fired;
+
+  private TrialKind kind = TrialKind.INITIAL;
+  private RangeObserver observer = new RangeObserver() {};
+
+  /** Null except in guided loops, and if neurons are held. */
+  private @Nullable FloatGuidance guidance;
+  private @Nullable NeuronPerturbation perturbation;
+  private @Nullable FloatDrive drive;
+  /** Spikes of the last step that was observed. */
+  private SpikeList latest;
+
+  /** The synapses may be shared with other partitions that do not learn. */
+  FloatPartition(
+      NetworkModel model, NeuronRange range, @Nullable FloatStaticSynapses staticSynapses, FloatPlasticSynapses plasticSynapses) {
+    this.staticSynapses = staticSynapses;
+    this.plasticSynapses = plasticSynapses;
+    plasticDelivery = new FloatPlasticDelivery(plasticSynapses);
+    time = model.time();
+    numerics = model.numerics();
+    delay = time.delaySteps();
+    blocks = NeuronBlock.of(range);
+    boolean noisy = model.constants().hasNoise(NoiseModel.CURRENT);
+    currents = new FloatSynapticCurrents(model.constants().synapses(), range, noisy, model.learning().noiseInError());
+    cells = FloatCells.of(model.constants(), range);
+    external = new FloatExternalInput(time, currents);
+    noise = model.constants().noise().map(white -> new FloatNoise(white, range)).orElse(null);
+    spikes = new SpikeList[2 * delay];
+    Arrays.setAll(spikes, _ -> new SpikeList(range.size()));
+    latest = spikes[0];
+    counts = new int[range.size()];
+    fired = new int[currents.size];
+  }
+
+  @Override
+  public final NeuronRange range() {
+    return currents.range;
+  }
+
+  final @Nullable FloatStaticSynapses staticSynapses() {
+    return staticSynapses;
+  }
+
+  final FloatPlasticSynapses plasticSynapses() {
+    return plasticSynapses;
+  }
+
+  final FloatSynapticCurrents currents() {
+    return currents;
+  }
+
+  @Override
+  public void begin(TrialKind trialKind, TrialInputs inputs, RangeObserver trialObserver) {
+    kind = trialKind;
+    observer = trialObserver;
+    double[] v0 = new double[range().size()];
+    inputs.initialPotentials(range(), v0);
+    currents.begin();
+    plasticDelivery.begin(trialKind == TrialKind.TRAINING);
+    cells.begin(v0);
+    if (noise != null) {
+      noise.begin(inputs.noise(range()));
+    }
+    external.begin(trialKind, inputs);
+    perturbation = inputs.perturbation().orElse(null);
+    double share = trialKind == TrialKind.TRAINING ? inputs.guidance() : 0;
+    boolean guided = share > 0 || perturbation != null && perturbation.holds();
+    guidance = guided ? new FloatGuidance(share, perturbation, inputs.targets(), time, currents, plasticSynapses.layout()) : null;
+    drive = perturbation == null ? null : new FloatDrive(perturbation, range());
+    Arrays.fill(counts, 0);
+  }
+
+  @Override
+  public void advance(int first, int last, boolean connected) {
+    for (int step = first; step <= last; step++) {
+      int firedCount = integrate(step);
+      SpikeList list = spikes(step);
+      list(step, firedCount, list);
+      if (observer.observes(step)) {
+        latest = list;
+        observer.stepped(step, this);
+      }
+      cells.reset(step, fired, firedCount);
+      fired(step, list);
+      if (connected) {
+        deliver(step, list);
+      }
+    }
+  }
+
+  @Override
+  public final void computeAhead(int step) {
+    if (noise != null) {
+      noise.prepare(step);
+    }
+  }
+
+  private void list(int step, int firedCount, SpikeList list) {
+    list.clear();
+    for (int i = 0; i < firedCount; i++) {
+      int neuron = range().from() + fired[i];
+      if (perturbation == null || !perturbation.silences(step, neuron)) {
+        list.add(neuron);
+        counts[fired[i]]++;
+      }
+    }
+  }
+
+  /** Returns the number of neurons in {@link #fired}. */
+  private int integrate(int step) {
+    float[] input = drive == null ? external.at(step) : drive.add(step, external.at(step));
+    int firedCount = 0;
+    for (int index = 0; index < blocks.length; index++) {
+      NeuronBlock block = blocks[index];
+      if (noise != null) {
+        noise.add(step, index, cells.potentials(), currents.noise);
+      }
+      float[] seen = guidance == null ? input : guidance.add(step, block, input);
+      firedCount = cells.advance(currents, block, seen, step, fired, firedCount);
+    }
+    return firedCount;
+  }
+
+  /** Called after each step with the neurons that fired. */
+  void fired(int step, SpikeList list) {}
+
+  @Override
+  public final SpikeList spikes(int step) {
+    return spikes[delay == 1 ? step & 1 : step % spikes.length];
+  }
+
+  /** Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used. */
+  @Override
+  public final void deliver(int step, SpikeList list) {
+    if (list.size() == 0) {
+      return;
+    }
+    int slot = currents.slot(step);
+    if (kind != TrialKind.INITIAL) {
+      plasticDelivery.prefetch(list);
+    }
+    if (staticSynapses != null) {
+      currents.prefetched = staticSynapses.prefetch(list);
+    }
+    if (kind != TrialKind.INITIAL) {
+      plasticDelivery.deliver(list, currents.inP[slot]);
+    }
+    if (staticSynapses != null) {
+      staticSynapses.deliver(list, currents, slot);
+    }
+  }
+
+  @Override
+  public final void deliverFeedForward(int step, SpikeList list) {
+    plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
+  }
+
+  @Override
+  public void end() {
+    observer.ended(this);
+  }
+
+  @Override
+  public final int[] spikeCounts() {
+    return counts;
+  }
+
+  /** The switch is outside the loops, so that the JIT compiler can vectorise them. */
+  @Override
+  public final void copyCurrents(SynapticCurrent current, double[] out) {
+    float[] ue = currents.ue;
+    float[] ui = currents.ui;
+    float[] up = currents.up;
+    float[] ofNoise = currents.measuredNoise;
+    int size = range().size();
+    switch (current) {
+      case TOTAL -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = ((ue[BEGIN + i] + ui[BEGIN + i]) + ofNoise[BEGIN + i]) + up[BEGIN + i];
+        }
+      }
+      case PLASTIC -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = up[BEGIN + i];
+        }
+      }
+      case BALANCED -> {
+        for (int i = 0; i < size; i++) {
+          out[i] = ue[BEGIN + i] + ui[BEGIN + i];
+        }
+      }
+    }
+  }
+
+  @Override
+  public final void copyPotentials(double[] out) {
+    for (int i = 0; i < range().size(); i++) {
+      out[i] = cells.potentials()[BEGIN + i];
+    }
+  }
+
+  @Override
+  public final int spikeCount() {
+    return latest.size();
+  }
+
+  @Override
+  public final int spikingNeuron(int index) {
+    return latest.neuron(index);
+  }
+
+  @Override
+  public void copyTraces(double[] out) {
+    throw new IllegalStateException("spike traces are computed in training only");
+  }
+
+  @Override
+  public LearnedState learned() {
+    NoRows nothing = new NoRows(numerics.covariancePrecision());
+    return new LearnedState(range().size(), numerics.storesCovariance(), plasticSynapses, nothing, nothing);
+  }
+}

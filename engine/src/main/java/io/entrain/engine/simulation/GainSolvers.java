@@ -1,0 +1,108 @@
+package io.entrain.engine.simulation;
+
+import io.entrain.config.CovarianceConfig;
+import io.entrain.engine.learning.DoubleCovariance;
+import io.entrain.engine.learning.DoubleCovarianceMatrix;
+import io.entrain.engine.learning.DoubleGainSolver;
+import io.entrain.engine.learning.DoubleHistorySolver;
+import io.entrain.engine.learning.DoubleMixedCovariance;
+import io.entrain.engine.learning.DoublePackedKernel;
+import io.entrain.engine.learning.DoublePlasticSynapses;
+import io.entrain.engine.learning.DoubleQuantizedCovariance;
+import io.entrain.engine.learning.DoubleRowCovariance;
+import io.entrain.engine.learning.FloatCovariance;
+import io.entrain.engine.learning.FloatCovarianceMatrix;
+import io.entrain.engine.learning.FloatGainSolver;
+import io.entrain.engine.learning.FloatHistorySolver;
+import io.entrain.engine.learning.FloatMixedCovariance;
+import io.entrain.engine.learning.FloatPackedKernel;
+import io.entrain.engine.learning.FloatPlasticSynapses;
+import io.entrain.engine.learning.FloatQuantizedCovariance;
+import io.entrain.engine.learning.FloatRowCovariance;
+import io.entrain.engine.learning.GainState;
+import io.entrain.engine.learning.InitialCovariance;
+import io.entrain.engine.learning.InputPenalties;
+import io.entrain.engine.learning.LaneLayout;
+import io.entrain.engine.learning.NarrowedCovariance;
+import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.learning.WidenedCovariance;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.network.SynapseTable;
+import java.util.Arrays;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the solver for each combination of the precisions of state and P, with the initial covariances P. */
+final class GainSolvers {
+  private GainSolvers() {}
+
+  /** Creates the solver for a state in single precision. {@code shared}: the P of a neuron, in case it is stored as a square. */
+  static FloatGainSolver floatSolver(NetworkModel model, FloatPlasticSynapses synapses, IntFunction<FloatCovarianceMatrix> shared) {
+    LaneLayout layout = synapses.layout();
+    return switch (model.numerics().covariance()) {
+      case CovarianceConfig.FromHistory(int updates) -> new FloatHistorySolver(synapses, penalties(model), updates);
+      case CovarianceConfig.Stored _ when model.numerics().byRows() ->
+          initialised(model, layout, new FloatRowCovariance(synapses, (float) model.traceDecay()));
+      case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
+        case FLOAT32 -> FloatMixedCovariance.fastest(layout, shared);
+        case FLOAT64 -> new WidenedCovariance(layout, new DoubleCovariance(layout, DoublePackedKernel.create()));
+        case FLOAT16, INT32, INT16 -> new FloatQuantizedCovariance(layout, FloatPackedKernel.create(), stored);
+      });
+    };
+  }
+
+  /** Creates the solver for a state in double precision. */
+  static DoubleGainSolver doubleSolver(NetworkModel model, DoublePlasticSynapses synapses, IntFunction<DoubleCovarianceMatrix> shared) {
+    LaneLayout layout = synapses.layout();
+    return switch (model.numerics().covariance()) {
+      case CovarianceConfig.FromHistory(int updates) -> new DoubleHistorySolver(synapses, penalties(model), updates);
+      case CovarianceConfig.Stored _ when model.numerics().byRows() ->
+          initialised(model, layout, new DoubleRowCovariance(synapses, model.traceDecay()));
+      case CovarianceConfig.Stored stored -> initialised(model, layout, switch (stored.format()) {
+        case FLOAT32 -> new NarrowedCovariance(layout, new FloatCovariance(layout, FloatPackedKernel.create()));
+        case FLOAT64 -> DoubleMixedCovariance.fastest(layout, shared);
+        case FLOAT16, INT32, INT16 -> new DoubleQuantizedCovariance(layout, DoublePackedKernel.create(), stored);
+      });
+    };
+  }
+
+  /** Which neurons can share a covariance, or the gain that replaces it. */
+  static Sharing sharing(NetworkModel model) {
+    return Sharing.of(model.numerics().covariance(), penalties(model));
+  }
+
+  private static InputPenalties penalties(NetworkModel model) {
+    return InputPenalties.of(model.learning(), model.feedForward());
+  }
+
+  private static <T extends GainState> T initialised(NetworkModel model, LaneLayout layout, T solver) {
+    InitialCovariance initial = new InitialCovariance(penalties(model), model.changePenalty());
+    double scale = ((CovarianceConfig.Stored) model.numerics().covariance()).scale();
+    SynapseTable synapses = model.plasticSynapses();
+    double[] lastSigns = {};
+    @Nullable RealArray covariance = null;
+    for (int local = 0; local < layout.range().size(); local++) {
+      int n = layout.inDegree(local);
+      if (n == 0 || !solver.needsInitialValue(local)) {
+        continue;
+      }
+      double[] signs = new double[n];
+      int row = synapses.begin(layout.range().from() + local);
+      for (int input = 0; input < n; input++) {
+        signs[input] = Math.signum(synapses.weights().get(row + input));
+      }
+      // Without a penalty on changes, P depends only on the signs of the weights, which most neurons have in common.
+      if (covariance == null || model.changePenalty() != null || !Arrays.equals(signs, lastSigns)) {
+        double[] triangle = new double[n * (n + 1) / 2];
+        initial.fill(Arrays.copyOfRange(synapses.partners(), row, row + n), signs, triangle);
+        for (int i = 0; i < triangle.length; i++) {
+          triangle[i] *= scale;
+        }
+        covariance = RealArray.copyOf(solver.precision(), triangle, triangle.length);
+        lastSigns = signs;
+      }
+      solver.set(local, covariance, 0, covariance.length());
+    }
+    return solver;
+  }
+}

@@ -1,5 +1,0 @@
-/** Internal. Runs independent pieces of work on the threads of a job. */
-@NullMarked
-package io.entrain.parallel;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package io.entrain.job;
+
+import io.entrain.analysis.Agreement;
+import io.entrain.analysis.NetworkAnalyser;
+import io.entrain.analysis.NetworkAnalysis;
+import io.entrain.perturbation.ChangedRates;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.recordings.RecordedTrials;
+import io.entrain.request.AnalyseRequest;
+import io.entrain.result.Document;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.result.provenance.StoredResult;
+import io.entrain.result.provenance.StoredResults;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.training.output.ResultFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Measures what trained networks have learned and how they work, and how far they agree. Writes no files. */
+public final class AnalyseJob {
+  /**
+   * The analysis of one network, which is reported as soon as it is known.
+   *
+   * @param recorded what is known of the trials that it has learned
+   * @param warnings those about this network
+   */
+  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, List<Warning> warnings)
+      implements JobEvent {
+
+    public Document document() {
+      return AnalyseDocument.of(this);
+    }
+  }
+
+  /** The networks in the order of the request, and the agreement of each pair. */
+  public record Result(List<Network> networks, List<Agreement> agreement, List<Warning> warnings) {
+
+    /** The agreement; empty if there is only one network. */
+    public Optional<Document> document() {
+      return networks.size() < 2 ? Optional.empty() : Optional.of(AnalyseDocument.ofAgreement(this));
+    }
+  }
+
+  private AnalyseJob() {}
+
+  public static Result run(AnalyseRequest request, JobContext context) {
+    request.check();
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(AnalyseRequest request, Reporter reporter) {
+    request.directories.forEach(path -> reporter.outputs().require(path, ResultFiles.ANALYSIS));
+    if (request.directories.size() > 1) {
+      reporter.outputs().require(request.directories.getFirst(), ResultFiles.AGREEMENT);
+    }
+    request.directories.forEach(path -> Checkpoints.requireUsable(path, RestorePoint.ofOption(request.restore)));
+    List<Network> networks = new ArrayList<>();
+    for (Path path : request.directories) {
+      ExperimentDirectory directory = ExperimentDirectory.open(path);
+      NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
+          Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore)), request.trials, request.groups,
+          reporter.context().threadsFor(directory.loaded().experiment()));
+      Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
+      StoredNetwork stored = StoredNetwork.in(directory);
+      List<Warning> warnings =
+          Stream.concat(Identifiability.warning(stored, analysis.loop()).stream(), InferredSigns.warning(stored).stream()).toList();
+      warnings.forEach(reporter::warn);
+      networks.add(new Network(path, analysis, recorded, warnings));
+      reporter.report(networks.getLast());
+    }
+    List<Agreement> agreement = networks.size() < 2
+        ? List.of()
+        : Agreement.of(networks.stream().map(Network::analysis).toList(), networks.stream().map(AnalyseJob::changedRates).toList());
+    return new Result(networks, agreement, reporter.warnings());
+  }
+
+  /** The effects of the stored perturbations of the weights that were analysed. */
+  private static Map<String, ChangedRates> changedRates(Network network) {
+    StoredResults results = StoredResults.in(network.directory());
+    RecordedUnits units = RecordedUnits.of(StoredNetwork.in(network.directory()).config());
+    return PerturbationResultsFile.changedRates(network.directory(), units, file -> {
+      StoredResult result = results.perturbation(file);
+      return result.state() != StoredResult.State.STALE && result.checkpointLoop() == network.analysis().loop();
+    });
+  }
+}

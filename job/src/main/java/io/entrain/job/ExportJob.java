@@ -1,0 +1,50 @@
+package io.entrain.job;
+
+import io.entrain.analysis.LearnedReader;
+import io.entrain.job.export.ExportFormat;
+import io.entrain.job.export.ExportedFiles;
+import io.entrain.job.export.ExportedNetwork;
+import io.entrain.job.export.NetworkExport;
+import io.entrain.network.SynapseTable;
+import io.entrain.request.ExportRequest;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.metrics.RecordedUnits;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** Writes a network as files for another simulator, with a Python script that runs a trial. */
+public final class ExportJob {
+  /** The script is the first of the files. */
+  public record Result(Path script, List<Path> files, List<Warning> warnings) {}
+
+  private ExportJob() {}
+
+  public static Result run(ExportRequest request, JobContext context) {
+    request.check();
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(ExportRequest request, Reporter reporter) {
+    ExportFormat format = ExportFormat.parse(request.to);
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
+    Checkpoints.requireUsable(request.directory, RestorePoint.ofOption(request.restore));
+    directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
+        .forEach(model -> format.requireCells(model.value()));
+    Path folder = Objects.requireNonNullElse(request.into, directory.path().resolve(format.folder()));
+    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.of(format));
+    InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
+    Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
+    SynapseTable synapses = new LearnedReader(directory, reporter::warn)
+        .restore(experiment, Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore))).synapses(experiment);
+    ExportedNetwork network = ExportedNetwork.of(experiment, synapses, request.task - 1, request.trial - 1);
+    List<Path> files = NetworkExport.write(
+        network, NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), format, folder);
+    NetworkExport.missingParts(network, format).ifPresent(text -> reporter.warn(Warning.Kind.RUN, text));
+    return new Result(files.getFirst(), files, reporter.warnings());
+  }
+}

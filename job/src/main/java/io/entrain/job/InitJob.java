@@ -1,0 +1,232 @@
+package io.entrain.job;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.RecordingFile;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.Parameter;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.config.loading.LoadedConfig;
+import io.entrain.files.RunLock;
+import io.entrain.fit.RecordedNetwork;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.method.CouplingSearch;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
+import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.fit.network.Estimates;
+import io.entrain.fit.network.LongSteps;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.network.RecordedCouplings;
+import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.fit.rates.GivenRates;
+import io.entrain.fit.rates.RatesToLearn;
+import io.entrain.recordings.TargetSource;
+import io.entrain.request.InitRequest;
+import io.entrain.request.InitSources;
+import io.entrain.result.provenance.Provenance;
+import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.training.LocalExperiment;
+import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.NeuronChoice;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.initialisation.InitReport;
+import io.entrain.training.initialisation.SharedInitialisation;
+import io.entrain.training.initialisation.TargetDivision;
+import io.entrain.training.output.ResultFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+
+/** Creates the network, the stimulus and the targets of a data directory, and its parameter file if there is none. */
+public final class InitJob {
+  /** The number of training loops for each task for which couplings are prepared. Results hardly depend on it. */
+  private static final int PLANNED_LOOPS = 50;
+
+  /** The same for a network with pulses, which is calibrated for its last loop. A fit needs more, because of its trial currents. */
+  private static final int PLANNED_PULSE_LOOPS = 10;
+
+  /** Unlike a fit, an initialisation leaves the input weights to the training. */
+  private static final DesignOverrides WITHOUT_REGRESSION = FitSettings.parse("regression=false");
+
+  /** The notes of the report include the warnings that the initialisation itself gave. */
+  public record Result(InitReport report, List<Warning> warnings) implements JobEvent {}
+
+  /**
+   * A parameter file was written.
+   *
+   * @param description what the parameters were chosen for, as the end of a sentence
+   * @param events a line for each event that the inputs follow
+   */
+  public record ParametersCreated(Path file, String description, List<String> events) implements JobEvent {}
+
+  /** These parameters, which an earlier initialisation was given, still take the place of those in {@code entrain.conf}. */
+  public record SettingsKept(Path file, List<Parameter> parameters) implements JobEvent {}
+
+  private final InitRequest request;
+  private final Reporter reporter;
+  /** The method that is asked for. Parameters that exist already may have another one. */
+  private final FitMethod method;
+  private final InitOptions options;
+  private final Optional<RecordingFile> recording;
+  private final Optional<TargetSource> rates;
+  private final Optional<Estimates> estimates;
+  private final Optional<RecordedCouplings> couplings;
+
+  private InitJob(InitRequest request, Reporter reporter) {
+    this.request = request;
+    this.reporter = reporter;
+    method = RecordedNetwork.method(Inputs.parse(request.inputs));
+    InitSources sources = request.sources;
+    options = SourceResolver.resolve(sources);
+    recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
+    rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
+    estimates = recording.filter(_ -> !sources.embed)
+        .map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
+    boolean wholeRecording =
+        sources.wiring == null && sources.connect == null && sources.neuronMap == null && options.neurons().equals(NeuronChoice.ALL);
+    couplings = estimates.filter(_ -> wholeRecording && method.whyNoCouplings().isEmpty())
+        .map(known -> new RecordedCouplings(known, true, sources.excitatory, reporter, this::warn));
+  }
+
+  public static Result run(InitRequest request, JobContext context) {
+    request.check();
+    return context.run(reporter -> new InitJob(request, reporter).run());
+  }
+
+  private Result run() {
+    Path directory = request.directory;
+    Double bin = request.binS;
+    if (bin != null) {
+      refuseBin(bin <= 0, "must be above 0");
+      refuseBin(rates.isEmpty(), "applies to firing rates, but `rates` names no file");
+      refuseBin(recording.isPresent(), "is not needed: the file says how far its rows are apart");
+      refuseBin(request.sources.embed, "cannot be combined with `embed`; set learn_every to the time between two rows");
+      refuseBin(request.sources.neuronMap != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
+    }
+    Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    SourceResolver.requireSupported(request.sources, method);
+    if (method.hasHiddenPopulation()) {
+      requireHiddenPossible(Files.exists(parameters));
+    }
+    reporter.outputs().reading(request.sources.files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
+    CheckpointStore.requireOwnData(directory);
+    if (!Files.exists(parameters)) {
+      request.settings().requireKnownKeys(directory);
+    }
+    if (NewParameterFile.writeIfMissing(directory, this::parameters, NewParameterFile.filesOfNewJob(request.sources.files()))) {
+      String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
+      String description = bin != null || estimates.isPresent() ? "for the recording" : "with default parameters" + hint;
+      reporter.report(new ParametersCreated(parameters, description, List.of()));
+    }
+    LoadedConfig loaded = ConfigLoader.inspect(directory, request.settings());
+    double learnEveryMs = loaded.experiment().time().learnEveryMs();
+    if (bin != null) {
+      refuseBin(
+          Math.abs(1000 * bin - learnEveryMs) > 1e-6,
+          "is %s ms, but learn_every is %s ms; delete %s to have its parameters chosen for the rates"
+              .formatted(AttributeTable.cell(1000 * bin), AttributeTable.cell(learnEveryMs), parameters));
+    }
+    List<Parameter> kept =
+        loaded.parameters().stream().filter(parameter -> parameter.origin().startsWith(GivenSettings.FILE_NAME)).toList();
+    if (!kept.isEmpty()) {
+      reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
+    }
+    InitOptions complete = couplings.map(recorded -> withCouplings(recorded, loaded.experiment())).orElse(options);
+    Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
+    Provenance provenance = Provenance.of(request.sources, learned, LearnedRecording.foldOf(request.sources));
+    InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
+    return request.sources.embed || FitMethod.of(loaded.experiment()).hasHiddenPopulation()
+        ? calibrate(chosen, provenance, loaded.experiment())
+        : initialise(directory, chosen, provenance, reporter);
+  }
+
+  private void requireHiddenPossible(boolean hasParameters) {
+    String inputs = "`inputs` " + method.name();
+    if (!hasParameters) {
+      refuseBin(
+          request.binS == null && recording.isEmpty(), "is needed with " + inputs + ": give the time between two rows of the rates");
+    } else if (!method.recognises(ConfigLoader.inspect(request.directory, request.settings()).experiment())) {
+      throw new ConfigException(inputs + ": " + request.directory + " has the parameters for other inputs; use a new directory");
+    }
+  }
+
+  /** The calibration of a network that no fit makes. */
+  public static Provenance.Refinement plannedCalibration(ExperimentConfig config) {
+    int loops = FitMethod.of(config).generatesActivity() ? PLANNED_PULSE_LOOPS : PLANNED_LOOPS;
+    return new Provenance.Refinement(0, loops, false, 0);
+  }
+
+  private InitOptions withCouplings(RecordedCouplings recorded, ExperimentConfig config) {
+    FitMethod actual = FitMethod.of(config);
+    NetworkTraits traits = NetworkTraits.of(config, recorded.estimateFor(actual.couplingTauMs(config, recorded.simultaneous())), List.of());
+    return recorded.addTo(options, config, actual.design(traits, OptionalInt.of(PLANNED_LOOPS), WITHOUT_REGRESSION), this::warn);
+  }
+
+  private void warn(CouplingOutcome outcome, String message) {
+    reporter.warn(Warning.Kind.COUPLINGS, message);
+  }
+
+  private Result calibrate(InitOptions chosen, Provenance provenance, ExperimentConfig config) {
+    CalibrationStage stage = new CalibrationStage(request.directory, request.settings(), DesignOverrides.NONE, reporter);
+    try (RunLock _ = RunLock.forCommand(request.directory, reporter::warn)) {
+      SharedInitialisation.requireNoCheckpoints(request.directory, config);
+      try {
+        Result draft = stage.writeDraft(chosen, provenance.calibrated(plannedCalibration(config)));
+        stage.run(stage.designOfDraft(), null, Optional.empty(), _ -> {});
+        return draft;
+      } finally {
+        stage.discard();
+      }
+    }
+  }
+
+  private static void refuseBin(boolean wrong, String rule) {
+    if (wrong) {
+      throw new ConfigException("`bin`: " + rule);
+    }
+  }
+
+  private String parameters() {
+    if (estimates.isPresent()) {
+      EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
+      return couplings.map(recorded -> {
+        NetworkRequest network = new NetworkRequest(estimated, Optional.empty(), recorded.excitatoryCount(), null, WITHOUT_REGRESSION);
+        return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory)).getFirst();
+      }).orElseGet(() -> parametersWithoutCouplings(estimated));
+    }
+    Double bin = request.binS;
+    return bin == null
+        ? ConfigTemplate.DEFAULTS.text()
+        : parametersWithoutCouplings(GivenRates.read(rates.orElseThrow(), 1000 * bin));
+  }
+
+  private String parametersWithoutCouplings(RatesToLearn learned) {
+    String text = method.parameters(NetworkRequest.of(learned));
+    return method.hasHiddenPopulation() ? LongSteps.addTo(text, learned, request.settings(), request.directory) : text;
+  }
+
+  /** The last step of every initialisation, also in fits and sweeps. */
+  public static Result initialise(Path directory, InitOptions options, Provenance provenance, Reporter reporter) {
+    return initialise(directory, options, TargetDivision.NONE, provenance, reporter);
+  }
+
+  static Result initialise(Path directory, InitOptions options, TargetDivision division, Provenance provenance, Reporter reporter) {
+    Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
+    InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, division, reporter, writer));
+    report.problems().forEach((problem, note) -> reporter.warn(switch (problem) {
+      case SYNCHRONY -> Warning.Kind.SYNCHRONY;
+      case SILENCE -> Warning.Kind.SILENT_NETWORK;
+    }, note));
+    return new Result(report, reporter.warnings());
+  }
+}

@@ -1,0 +1,103 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.request.NeuronList;
+import io.entrain.request.TestRequest;
+import io.entrain.result.Document;
+import io.entrain.training.TestOptions;
+import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.metrics.TestResults;
+import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.OutputCheck;
+import io.entrain.training.output.ResultFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates trials without learning, and saves them in {@code test.h5}. */
+public final class TestJob {
+  /** What was measured, and the files that have it. */
+  public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {
+
+    public Document document() {
+      return TestDocument.of(this);
+    }
+  }
+
+  private TestJob() {}
+
+  public static Result run(TestRequest request, JobContext context) {
+    request.check();
+    Checkpoints.requireUsable(request.directory, RestorePoint.ofOption(request.restore));
+    return run(request, TestOptions.Sampling.INDEPENDENT, ExperimentDirectory.open(request.directory), context);
+  }
+
+  /** Runs as a step of a job that has opened the directory of the request. */
+  public static Result run(TestRequest request, TestOptions.Sampling sampling, ExperimentDirectory directory, JobContext context) {
+    return context.run(reporter -> run(request, sampling, directory, reporter));
+  }
+
+  private static Result run(TestRequest request, TestOptions.Sampling sampling, ExperimentDirectory directory, Reporter reporter) {
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
+    RestorePoint checkpoint = Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null);
+    SpikeFormat format = SpikeFormat.parse(request.spikesFormat);
+    TestOptions.SpikeOutput spikes = request.spikes == null ? null : new TestOptions.SpikeOutput(indices(request.spikes), format);
+    TestOptions options = new TestOptions(
+        request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling);
+    Path named = Objects.requireNonNullElse(request.saveIn, request.directory);
+    OutputCheck check = checkOfFolder(request.directory, named, reporter);
+    check.require(named, ResultFiles.TEST, ResultFiles.TEST_FIGURES);
+    if (spikes != null) {
+      check.require(named, ResultFiles.spikes(format.fileName()));
+    }
+    Path folder = named.equals(request.directory) ? directory.path() : named;
+    Directories.create(folder);
+    reporter.advanced("reading the network", 0, 1);
+    TestResults results =
+        HardwareChoice.run(
+            backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
+            reporter.context());
+    List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, format.fileName());
+    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
+  }
+
+  /** The currents onto the hidden neurons, or onto the others. */
+  public static InputBalance balance(TestResults results, int task, boolean hidden) {
+    InputBalance all = results.balances().get(task);
+    RecordedUnits units = RecordedUnits.of(results.attributes(), all.excitation().length);
+    return all.ofNeurons(IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) == hidden).toArray());
+  }
+
+  /** The neurons of an option, counted from 0; null if it is not given, or if it is {@code all}. */
+  private static int @Nullable [] indices(@Nullable String neurons) {
+    return neurons == null || neurons.equals("all") ? null : NeuronList.parse("", neurons);
+  }
+
+  /** The check for the folder that gets the trials of a network. Refuses the data directory of another network. */
+  static OutputCheck checkOfFolder(Path directory, Path folder, Reporter reporter) {
+    boolean another;
+    try {
+      another = Files.exists(folder.resolve(ParameterSnapshot.FILE_NAME)) && Files.exists(folder.resolve(ConfigLoader.FILE_NAME))
+          && !Files.isSameFile(folder, directory);
+    } catch (IOException e) {
+      throw IoFailures.reading(folder, e);
+    }
+    if (another) {
+      throw new ConfigException("`save_in` " + folder + ": has another network, whose results are not replaced; give another folder");
+    }
+    return folder.equals(directory) ? reporter.outputs() : reporter.outputs().advising("give another folder with `save_in`");
+  }
+}

@@ -1,0 +1,51 @@
+package io.entrain.job;
+
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkMemory;
+import io.entrain.engine.simulation.NetworkSize;
+import io.entrain.training.DataSizes;
+import io.entrain.training.SpeedEstimate;
+import io.entrain.training.TrainingForecast;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
+import java.util.Optional;
+
+/**
+ * What a step of a job asks of the hardware, as far as the choice between processors and GPUs depends on it.
+ *
+ * @param threads those that would simulate: together if the network learns, and otherwise one trial each
+ * @param networks number of such networks that are simulated side by side, each with these threads, but all on the same GPUs
+ * @param heapBytes memory that they share on processors
+ */
+record Workload(NetworkSize network, int threads, int networks, long heapBytes) {
+  /** Reading a network takes memory besides the network, and so do its checkpoints. */
+  private static final int MEMORY_FACTOR = 2;
+
+  private static final String OVERRIDE = " To use a GPU anyway, set `gpu`=1, or gpus-required on a node.";
+
+  /** The workload of a data directory. {@code trials}: their number for each task; 0 for training. */
+  static Workload of(ExperimentDirectory directory, int trials, JobContext context) {
+    ExperimentFiles files = directory.files();
+    NetworkSize size = files.storedSize().orElseGet(() -> new TrainingForecast(directory.path(), 1).network());
+    long maxThreads = trials == 0 ? Integer.MAX_VALUE : (long) trials * files.tasks();
+    int threads = (int) Math.max(1, Math.min(context.parallelism() / context.jobs(), maxThreads));
+    return new Workload(trials == 0 ? size : size.withoutLearning(), threads, context.jobs(), Runtime.getRuntime().maxMemory());
+  }
+
+  /** Why processors are the better choice, as sentences; empty if GPUs should be faster, or if the heap is too small. Opens no GPU. */
+  Optional<String> reasonForProcessors(Backend gpus) {
+    if (networks > 1 && networks * gpus.minDeviceBytes(network) > gpus.deviceBytes()) {
+      return Optional.of("A GPU has no room for %d networks side by side.".formatted(networks) + OVERRIDE);
+    }
+    NetworkMemory memory = DataSizes.of(network, 1).memory();
+    long bytes = memory.total() - (network.learns() ? 0 : memory.covariances());
+    SpeedEstimate speed = SpeedEstimate.of(network, gpus);
+    double onProcessors = network.learns() ? speed.onProcessors(threads) : speed.oneThread() / threads;
+    double onGpu = networks * speed.onGpus(SpeedEstimate.THREADS_PER_GPU, false);
+    if (onGpu <= onProcessors || MEMORY_FACTOR * bytes * networks > heapBytes) {
+      return Optional.empty();
+    }
+    String unit = network.learns() ? "loop" : "trial";
+    return Optional.of("A %s takes %s.".formatted(unit, SpeedEstimate.comparison(onProcessors, onGpu)) + OVERRIDE);
+  }
+}

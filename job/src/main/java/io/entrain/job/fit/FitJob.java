@@ -1,0 +1,180 @@
+package io.entrain.job.fit;
+
+import io.entrain.comparison.Ablation;
+import io.entrain.comparison.RecordingFile;
+import io.entrain.config.ConfigException;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.files.Directories;
+import io.entrain.files.RunLock;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitSettings;
+import io.entrain.job.CompareJob;
+import io.entrain.job.DividedWork;
+import io.entrain.job.FitVerdict;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.Reporter;
+import io.entrain.job.TrainJob;
+import io.entrain.job.Warning;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.RecordedTrials;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.TrialEvents;
+import io.entrain.request.FitRequest;
+import io.entrain.result.Document;
+import io.entrain.result.provenance.StoredDesign;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.experiment.ExperimentDirectory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Trains a network on a recording and scores it in held-out trials. Its stages are estimation, calibration, training and evaluation; a fit
+ * that was interrupted continues with the stage that its {@link FitPlan} lacks. Their results are reported to the listener. A
+ * complete fit is neither trained nor simulated again: its stored trials give the same scores.
+ */
+public final class FitJob {
+  /**
+   * The outcome of a fit.
+   *
+   * @param evaluation empty if training was stopped; the same request continues it
+   */
+  public record Result(Optional<Evaluation> evaluation, List<Warning> warnings) {
+
+    public Optional<Document> document() {
+      return evaluation.map(scored -> FitDocument.of(scored, warnings));
+    }
+  }
+
+  /**
+   * How good the fitted network is.
+   *
+   * @param loop the checkpoint that was scored, and that later jobs use by default
+   * @param comparison empty if the recording has mean rates only
+   * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
+   * @param ablation where the responses come from; empty if the network has no score
+   * @param recording what is known of the recorded trials
+   * @param determined whether the weights predict single trials as well as the recording allows
+   * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
+   * @param generatesActivity whether the network has only brief pulses as inputs
+   * @param files all results that were written, besides those of the initialisation and the checkpoints
+   */
+  public record Evaluation(
+      int loop,
+      Optional<CompareJob.Result> comparison,
+      Optional<FitVerdict> verdict,
+      Optional<Ablation> ablation,
+      Started recording,
+      boolean determined,
+      boolean misaligned,
+      boolean generatesActivity,
+      List<Path> files) {}
+
+  /** The fit begins, with this recording. */
+  public record Started(Session session, RecordedTrials trials) implements JobEvent {
+    /** Such as {@code 100 units (A 50, B 50), 2 conditions, -0.3 to 1 s from cue}. */
+    public String description() {
+      return FitDocument.recording(this);
+    }
+
+    /** The number of sessions that the recording pools. */
+    public int sessions() {
+      return SessionPart.of(session).size();
+    }
+  }
+
+  /** The targets are calibrated, and the directory is initialised. */
+  public record Calibrated() implements JobEvent {}
+
+  private final FitRequest request;
+  private final DesignOverrides overrides;
+  private final Reporter reporter;
+  private final RecordingFile recording;
+  private final Session session;
+  private final RecordedTrials trials;
+
+  private FitJob(FitRequest request, DesignOverrides overrides, RecordingFile recording, Reporter reporter) {
+    this.request = request;
+    this.overrides = overrides;
+    this.reporter = reporter;
+    this.recording = recording;
+    session = recording.session();
+    trials = TrialEvents.describe(request.recording, session);
+  }
+
+  /** Fits with the design of this process, which is the default one except in ablations. */
+  public static Result run(FitRequest request, JobContext context) {
+    return run(request, FitSettings.ofThisProcess(), context);
+  }
+
+  /** {@code overrides}: how the method differs from the default; none: as the directory has recorded it. */
+  static Result run(FitRequest request, DesignOverrides overrides, JobContext context) {
+    request.check();
+    RecordingFile recording = new RecordingFile(request.recording);
+    requireOrder(request.directory, request.recording);
+    return context.run(
+        reporter -> new FitJob(request, overrides, recording, reporter)
+            .run(new EstimatesCache(recording, request.directory, reporter.context())));
+  }
+
+  /** Other fits may share the recording and the estimates. */
+  static Result run(FitRequest request, DesignOverrides overrides, RecordingFile recording, EstimatesCache estimates, JobContext context) {
+    requireOrder(request.directory, request.recording);
+    return context.run(reporter -> new FitJob(request, overrides, recording, reporter).run(estimates));
+  }
+
+  static void requireOrder(Path directory, Path recording) {
+    if (Files.isRegularFile(directory) && !Files.isRegularFile(recording)) {
+      throw new ConfigException(
+          "%s: is a file; the data directory comes first, and the recording second: %s %1$s".formatted(directory, recording));
+    }
+  }
+
+  private Result run(EstimatesCache estimates) {
+    FitDirectory.requireOwnFiles(request.directory, request.recording, reporter.outputs());
+    reporter.report(new Started(session, trials));
+    FitPreparation.Prepared prepared = new FitPreparation(request, overrides, recording, estimates, reporter).prepare();
+    FitPlan plan = prepared.plan();
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
+    FitDesign design = plan.design().orElseGet(() -> StoredDesign.of(StoredNetwork.in(directory)).design());
+    boolean trainedBefore = plan.isComplete(FitPlan.Stage.TRAINING);
+    if (!trainedBefore) {
+      plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+    }
+    TrainJob.Result training = train(directory, plan, design);
+    try (RunLock _ = RunLock.forCommand(directory.path(), reporter::warn)) {
+      if (trainedBefore && training.loops().isEmpty()) {
+        plan.repeatWarnings(FitPlan.Stage.TRAINING, reporter);
+      } else {
+        if (trainedBefore) {
+          plan.restart(FitPlan.Stage.TRAINING, plan.spec()); // its warnings were about other weights
+        }
+        plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
+      }
+      reporter.report(training);
+      Optional<Evaluation> evaluation = training.complete()
+          ? Optional.of(
+              new FitEvaluation(directory.keepingExperiment(), design, recording.reopenIfModified(), estimates, trials, reporter)
+                  .run(prepared))
+          : Optional.empty();
+      if (evaluation.isPresent()) {
+        Directories.remove(directory.path().resolve(DividedWork.FOLDER));
+      }
+      return new Result(evaluation, reporter.warnings());
+    }
+  }
+
+  private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan, FitDesign design) {
+    int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
+    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops), true);
+    if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
+      return TrainJob.run(training, directory, reporter.context());
+    }
+    reporter.report(new TrainJob.Started(training));
+    return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());
+  }
+}

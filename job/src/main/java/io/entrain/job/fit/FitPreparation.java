@@ -1,0 +1,183 @@
+package io.entrain.job.fit;
+
+import io.entrain.comparison.RecordingFile;
+import io.entrain.comparison.StoredFolds;
+import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
+import io.entrain.files.Directories;
+import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.calibration.CouplingFallback;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.job.CalibrationStage;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.Reporter;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.FitPlan.Stage;
+import io.entrain.request.FitChoices;
+import io.entrain.request.FitRequest;
+import io.entrain.request.FitSpec;
+import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.ProvenanceFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Takes a data directory to the point where its network can be trained: stores the plan of the fit, and runs the stages of estimation and
+ * calibration that are not complete. As long as nothing is trained, a request with other options begins anew.
+ */
+record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile recording, EstimatesCache estimates, Reporter reporter) {
+  /**
+   * What later stages need.
+   *
+   * @param heldOutFold from 1; 0: none; empty if it is not known
+   * @param scoredFold the held-out fold; if it is not known, the one of the request
+   */
+  record Prepared(FitPlan plan, OptionalInt heldOutFold, int scoredFold) {}
+
+  Prepared prepare() {
+    Path directory = request.directory;
+    int folds = LearnedRecording.folds(recording.session());
+    int fold = Objects.requireNonNullElse(request.spec.fold, 0);
+    if (fold > folds) {
+      throw new ConfigException(
+          "`fold` %d: %s has %s"
+              .formatted(fold, request.recording, folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
+    }
+    if (!hasParameters()) {
+      request.spec.settings().requireKnownKeys(directory);
+    }
+    FitDirectory.requireNoOtherFiles(directory, request.recording, _ -> false);
+    return FitDirectory.locked(directory, reporter, work -> {
+      if (work instanceof DirectoryIdentity.Study) {
+        throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
+      }
+      Continuation continuation = new Continuation(work, recording, request.spec, design, reporter);
+      return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
+    });
+  }
+
+  /** {@code known}: the options of the trained network. */
+  private Prepared resume(FitSpec known) {
+    Path directory = request.directory;
+    FitPlan plan = FitPlan.read(directory)
+        .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
+        .orElseGet(() -> FitPlan.adopt(directory, known, recording.sha256()));
+    // The limit of loops holds until the fit is complete. After that, a fit without a limit trains on.
+    Integer loops = request.spec.loops;
+    if (!plan.hasResultFor(loops)) {
+      plan.restart(Stage.EVALUATION, loops == null && !plan.isComplete(Stage.EVALUATION) ? plan.spec() : plan.spec().withLoops(loops));
+    }
+    plan.repeatWarnings(Stage.ESTIMATION, reporter);
+    plan.repeatWarnings(Stage.CALIBRATION, reporter);
+    Integer fold = known.fold;
+    return fold == null
+        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec.fold, defaultFold()))
+        : new Prepared(plan, OptionalInt.of(fold), fold);
+  }
+
+  private boolean hasParameters() {
+    return Files.exists(request.directory.resolve(ConfigLoader.FILE_NAME));
+  }
+
+  private Prepared initialise(Continuation continuation) {
+    Path directory = request.directory;
+    Optional<FitPlan> stored = FitPlan.read(directory);
+    // A recording that was converted again is known by the checksum that it had first.
+    String checksum = stored
+        .filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, recording.session()))
+        .map(FitPlan::recording).orElseGet(recording::sha256);
+    boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
+    FitSpec given = request.spec.over(stored.map(plan -> interruptedSpec(plan, checksum)).orElse(new FitSpec()));
+    Inputs inputs = hasParameters() && !ownParameters
+        ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
+        : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
+    request.spec.requireSuitableFor(inputs);
+    int fold = Objects.requireNonNullElse(given.fold, defaultFold());
+    FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
+    Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
+    DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
+    Optional<FitPlan> continued =
+        ofRecording.filter(plan -> plan.spec().equals(spec) && plan.overrides().equals(overrides) && isUsable(plan));
+    continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
+    Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
+        .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, overrides, fold, ownParameters)));
+    calibrate(prepared.plan, fold);
+    return prepared;
+  }
+
+  /** Begins anew. {@code ownParameters}: whether an earlier estimation has chosen the parameters, so that this one does it again. */
+  private Prepared estimate(FitSpec spec, DesignOverrides overrides, int fold, boolean ownParameters) {
+    StoredFolds.requireSeparate(recording, fold, !recording.hasTrials());
+    Path directory = request.directory;
+    if (ownParameters) {
+      Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
+    }
+    FitPlan plan = FitPlan.begin(directory, spec, overrides, recording.sha256());
+    return reporter.context().run(stage -> {
+      new EstimationStage(directory, plan, recording, estimates.of(fold, spec), stage).run();
+      return new Prepared(plan, OptionalInt.of(fold), fold);
+    });
+  }
+
+  /** The options of an interrupted fit to the same recording. */
+  private FitSpec interruptedSpec(FitPlan stored, String checksum) {
+    if (stored.recording().equals(checksum)) {
+      return stored.spec();
+    }
+    reporter.warn(request.directory + ": its fit was begun with another recording; it begins anew, without the earlier options");
+    return new FitSpec();
+  }
+
+  /** The fold that is held out unless another one is asked for. */
+  private int defaultFold() {
+    return Math.min(1, LearnedRecording.folds(recording.session()));
+  }
+
+  /** Whether the stored stages still apply: the parameters may be edited, the directory initialised again, or the method another one. */
+  private boolean isUsable(FitPlan plan) {
+    if (!plan.isComplete(Stage.ESTIMATION) || !hasParameters()) {
+      return false;
+    }
+    Path directory = request.directory;
+    GivenSettings settings = plan.spec().settings();
+    if (!plan.isComplete(Stage.CALIBRATION)) {
+      return new CalibrationStage(directory, settings, plan.overrides(), reporter).hasDraft();
+    }
+    return ProvenanceFile.read(directory).fit() != null && NetworkReleases.hasTodaysMethod(directory)
+        && ConfigLoader.loadForInitialisation(directory, settings).experiment().digest()
+            .equals(plan.decisions(Stage.ESTIMATION).getFirst().get(EstimationStage.PARAMETERS));
+  }
+
+  private void calibrate(FitPlan plan, int fold) {
+    plan.repeatWarnings(Stage.CALIBRATION, reporter);
+    CalibrationStage stage = new CalibrationStage(request.directory, plan.spec().settings(), plan.overrides(), reporter);
+    if (!plan.isComplete(Stage.CALIBRATION)) {
+      List<Warning> warnings = new ArrayList<>();
+      FitDesign decided = plan.design().orElseThrow();
+      Optional<RecordedVariability> variability =
+          decided.allowsCalibration() && stage.needsVariability() ? estimates.of(fold, plan.spec()).variability() : Optional.empty();
+      if (variability.isEmpty() && Boolean.TRUE.equals(plan.spec().variability)) {
+        throw new ConfigException(
+            "`variability`: needs about a dozen single training trials, and a network without static synapses; give `no_variability`");
+      }
+      CouplingFallback fallback = new CouplingFallback((outcome, message) -> {
+        plan.addOutcome(outcome);
+        warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
+      });
+      stage.run(decided, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
+      plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
+      warnings.forEach(reporter::warn);
+      reporter.report(new FitJob.Calibrated());
+    }
+    stage.discard();
+  }
+}

@@ -1,0 +1,171 @@
+package io.entrain.job.fit;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.entrain.comparison.RecordingFile;
+import io.entrain.config.ConfigException;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.Json;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobListener;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.PerturbJob;
+import io.entrain.job.Reporter;
+import io.entrain.job.RequestedPerturbations;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.perturbation.Recovery;
+import io.entrain.perturbation.UnitAgreement;
+import io.entrain.request.OptionGroup;
+import io.entrain.request.PerturbRequest;
+import io.entrain.result.Document;
+import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.result.table.FoldTables;
+import io.entrain.training.checkpoint.WeightsId;
+import io.entrain.training.experiment.UnitNames;
+import io.entrain.training.output.OutputCheck;
+import io.entrain.training.output.ResultFiles;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Applies the same perturbations to each fit of a cross-validation. The differences between folds show how uncertain an effect is. */
+public final class PerturbFoldsJob {
+  /**
+   * The effects.
+   *
+   * @param effects for each perturbation in the order of the request, those on each group of neurons
+   * @param recovery for each perturbation after which it is defined in all fits
+   * @param agreement for each perturbation that leaves enough units unperturbed
+   * @param files a table for each perturbation; the other results are in the directories of the fits
+   */
+  public record Result(
+      List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,
+      @JsonIgnore UnitNames units) {
+
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public Document document() {
+      return PerturbFoldsDocument.of(this);
+    }
+  }
+
+  /**
+   * The {@link Recovery} after a perturbation in each fit.
+   *
+   * @param draws the recoveries for random sets of neurons, fit after fit; empty unless a percentage of the neurons is perturbed
+   */
+  public record Recoveries(String perturbation, List<Estimate> fits, List<Double> draws) {}
+
+  /** What is stored beside the table of a perturbation. */
+  private record Stored(int formatVersion, Document document) {}
+
+  private PerturbFoldsJob() {}
+
+  /** {@code request}: its directory is that of a complete cross-validation. */
+  public static Result run(PerturbRequest request, JobContext context) {
+    request.check();
+    return context.run(reporter -> run(request, reporter));
+  }
+
+  private static Result run(PerturbRequest request, Reporter reporter) {
+    Path directory = request.directory;
+    if (request.saveIn != null) {
+      throw new ConfigException("`save_in`: applies to one network; name one of the fits in " + directory);
+    }
+    List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
+    if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
+      throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
+    }
+    List<Path> folders = fits.stream().map(Fit::directory).toList();
+    NetworkReleases.mixture(folders).ifPresent(reason -> {
+      throw new ConfigException(directory + ": " + reason);
+    });
+    // A fit that refuses the request must do so before another one has stored its result.
+    fits.forEach(fit -> RequestedPerturbations.of(request, StoredNetwork.in(fit.directory())));
+    // Fits that a cluster has completed name its copy of the recording, so those that were made here may be the only ones to find it.
+    RecordingFile recording = Optional.ofNullable(request.recording).map(RecordingFile::new)
+        .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
+        .orElse(null);
+    List<PerturbationChoice> choices = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
+    OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.perturbations).toList());
+    choices.forEach(
+        choice -> check.require(directory.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbationOfFolds(choice.fileName())));
+    List<PerturbJob.Result> results = new ArrayList<>();
+    for (Fit fit : fits) {
+      JobListener progress = new JobListener() {
+        @Override
+        public void advanced(String phase, long done, long total) {
+          reporter.advanced("perturbing the fits", results.size(), fits.size());
+        }
+      };
+      results.add(PerturbJob.run(in(fit.directory(), request), recording, choices, reporter.context().with(progress)));
+    }
+    CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
+    return combine(directory, fits, choices, results, reporter.warnings());
+  }
+
+  /** Collects the effects of each perturbation from the results of the fits, and stores them. */
+  private static Result combine(
+      Path directory, List<Fit> fits, List<PerturbationChoice> choices, List<PerturbJob.Result> results, List<Warning> allWarnings) {
+    UnitNames units = UnitNames.in(fits.getFirst().directory());
+    List<FoldEffects> effects = new ArrayList<>();
+    List<Recoveries> recoveries = new ArrayList<>();
+    List<UnitAgreement> agreements = new ArrayList<>();
+    List<Path> files = new ArrayList<>();
+    for (int index = 0; index < choices.size(); index++) {
+      List<PerturbationResults> ofFits = new ArrayList<>();
+      List<List<Warning>> warnings = new ArrayList<>();
+      List<FoldEffects.InFit> inFits = new ArrayList<>();
+      for (int i = 0; i < fits.size(); i++) {
+        Fit fit = fits.get(i);
+        PerturbJob.Effect effect = results.get(i).effects().get(index);
+        WeightsId weights = effect.results().weights();
+        ofFits.add(effect.results());
+        warnings.add(Stream.concat(effect.caveats().stream(), effect.warnings().stream()).toList());
+        for (EffectVerdict each : effect.verdicts()) {
+          inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
+        }
+      }
+      List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
+      Path table = FoldTables.writeEffects(groups, choices.get(index), directory);
+      Result own = new Result(
+          groups, recoveries(ofFits).stream().toList(), UnitAgreement.of(ofFits).stream().toList(), List.of(table),
+          CrossValidationPlan.merge(fits, warnings), units);
+      AtomicFile.writeText(FoldTables.documentFile(table), Json.pretty(Json.of(new Stored(1, own.document()))) + "\n");
+      effects.addAll(groups);
+      recoveries.addAll(own.recovery);
+      agreements.addAll(own.agreement);
+      files.add(table);
+    }
+    return new Result(effects, recoveries, agreements, files, allWarnings, units);
+  }
+
+  private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {
+    if (!fits.stream().allMatch(each -> each.recovery().isDefined())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Recoveries(
+            fits.getFirst().choice().change().text(), fits.stream().map(each -> each.recovery().atEnd()).toList(),
+            fits.stream().flatMap(each -> each.recovery().draws().stream()).toList()));
+  }
+
+  private static boolean isComplete(Fit fit) {
+    return FitPlan.read(fit.directory()).filter(plan -> plan.isComplete(FitPlan.Stage.EVALUATION)).isPresent();
+  }
+
+  private static PerturbRequest in(Path directory, PerturbRequest request) {
+    PerturbRequest ofFit = OptionGroup.copy(request);
+    ofFit.directory = directory;
+    return ofFit;
+  }
+}

@@ -1,0 +1,189 @@
+package io.entrain.job.sweep;
+
+import io.entrain.config.ConfigException;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.job.InitJob;
+import io.entrain.job.JobContext;
+import io.entrain.job.JobEvent;
+import io.entrain.job.JobTasks;
+import io.entrain.job.LearnedRecording;
+import io.entrain.job.OtherNodes;
+import io.entrain.job.Reporter;
+import io.entrain.job.SourceResolver;
+import io.entrain.job.Warning;
+import io.entrain.job.fit.FitDirectory;
+import io.entrain.job.variant.Combination;
+import io.entrain.job.variant.NetworkResult;
+import io.entrain.job.variant.Sweep;
+import io.entrain.job.variant.SweepFolder;
+import io.entrain.job.variant.SweepListener;
+import io.entrain.job.variant.SweepSteps;
+import io.entrain.job.variant.SweepTable;
+import io.entrain.job.variant.SweptParameter;
+import io.entrain.request.InitSources;
+import io.entrain.request.SweepRequest;
+import io.entrain.result.Document;
+import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.Provenance;
+import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.result.provenance.StoredDesign;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.initialisation.InitialCouplings;
+import io.entrain.training.initialisation.WiringOptions;
+import io.entrain.training.output.ResultFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Initialises, trains and tests variants of a network, which differ from it in seeds and parameters and in nothing else. */
+public final class SweepJob implements SweepListener {
+  /** What became of each network, and the tables that say so. */
+  public record Result(Path folder, List<NetworkResult> networks, List<Path> files, List<Warning> warnings) {
+
+    public Document document() {
+      return SweepDocument.of(this);
+    }
+  }
+
+  /** The sweep begins. {@code reused}: the networks that an earlier sweep has completed. */
+  public record Started(Path folder, int networks, List<Combination> reused) implements JobEvent {}
+
+  /** A network is complete, has failed, or was stopped. {@code networks}: the number in the sweep. */
+  public record NetworkEnded(NetworkResult result, int networks) implements JobEvent {}
+
+  private final Reporter reporter;
+  private final int networks;
+  private final long totalLoops;
+  private final AtomicLong trainedLoops = new AtomicLong();
+
+  private SweepJob(Reporter reporter, int networks, int loops) {
+    this.reporter = reporter;
+    this.networks = networks;
+    totalLoops = (long) networks * loops;
+  }
+
+  public static Result run(SweepRequest request, JobContext context) {
+    request.check();
+    List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
+    JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
+    return limited.run(
+        reporter -> new SweepJob(reporter, combinations.size(), request.loops).run(request, combinations, limited.parallelism()));
+  }
+
+  private Sweep plan(SweepRequest request, StoredNetwork network, List<Combination> combinations, int threads) {
+    Path directory = request.directory;
+    Provenance original = network.provenance();
+    InitSources sources = request.sources;
+    boolean ownSources = sources == null || isSame(sources, original, directory);
+    Provenance provenance = (ownSources ? original : Provenance.of(sources, null, null)).variantOf(directory);
+    if (!ownSources && FitMethod.of(network.config()).hasHiddenPopulation()) {
+      provenance = provenance.calibrated(InitJob.plannedCalibration(network.config()));
+    }
+    InitOptions options = options(network, provenance, ownSources);
+    SweepFolder folder = SweepFolder.open(directory, provenance);
+    combinations.stream().filter(folder::needsLongerLeadIn).forEach(
+        each -> reporter
+            .warn(each.name() + ": needs a longer lead-in than the fit has chosen, so stim_off is about 1000 ms in this network"));
+    Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
+    SweepSteps steps = new SweepStages(
+        reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
+    return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops, request.trials, threads, steps), this);
+  }
+
+  /** Locks only the folder of the sweep, because the original may train meanwhile. */
+  private Result run(SweepRequest request, List<Combination> combinations, int threads) {
+    StoredNetwork network = StoredNetwork.in(ExperimentDirectory.open(request.directory));
+    Path folder = network.path().resolve(SweepFolder.NAME);
+    reporter.outputs().require(folder, ResultFiles.SWEEP);
+    return FitDirectory
+        .lockedForTasks(folder, reporter, _ -> run(request, plan(request, network, combinations, threads), combinations, threads));
+  }
+
+  private Result run(SweepRequest request, Sweep sweep, List<Combination> combinations, int threads) {
+    SweepFolder folder = sweep.folder();
+    OtherNodes others = reporter.context().otherNodes();
+    if (!others.haveBegunJob()) {
+      reporter.report(new Started(folder.path(), networks, sweep.complete()));
+    }
+    if (request.initialiseOnly) {
+      return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
+    }
+    trainedLoops.set(sweep.loopsDone());
+    reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);
+    others.distribute(new Networks(sweep, folder.path(), combinations.stream().map(Combination::name).toList(), threads));
+    List<NetworkResult> results = sweep.run();
+    return new Result(folder.path(), results, SweepTable.write(folder, results), reporter.warnings());
+  }
+
+  /** The networks as tasks for a cluster. */
+  private record Networks(Sweep sweep, Path folder, List<String> names, int slots) implements JobTasks {
+    @Override
+    public long estimatedBytes(int task) {
+      return sweep.estimatedBytes(task);
+    }
+
+    @Override
+    public boolean isComplete(int task) {
+      return sweep.isComplete(task);
+    }
+
+    @Override
+    public void run(int task, int concurrency) {
+      sweep.runOne(task);
+    }
+  }
+
+  private static boolean isSame(InitSources sources, Provenance original, Path directory) {
+    InitSources given = ProvenanceFile.relativeTo(directory, Provenance.of(sources, null, null)).sources();
+    return Objects.equals(given, ProvenanceFile.relativeTo(directory, original).sources());
+  }
+
+  /** Variants begin with the couplings of the original, as its calibration has left them. */
+  private InitOptions options(StoredNetwork network, Provenance provenance, boolean ownSources) {
+    ExperimentDirectory original = network.directory();
+    Path directory = original.path();
+    InitSources sources = provenance.sources();
+    if (sources == null) {
+      throw new ConfigException(
+          "%s: is missing, so it is not known what %s was initialised with; write the options of the initialisation to it, one a line"
+              .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
+    }
+    InitOptions options = SourceResolver.resolve(sources);
+    if (ownSources && original.files().keepsRecurrentWeights()) {
+      options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
+    }
+    if (ownSources && LearnedRecording.estimatedRates(provenance).isPresent() && !NetworkReleases.hasTodaysMethod(directory)) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          directory + " was fitted by another method than the networks of the sweep, so compare these only with each other.");
+    }
+    return options;
+  }
+
+  @Override
+  public void notice(String text) {
+    reporter.warn(Warning.Kind.UNKNOWN_PROVENANCE, text);
+  }
+
+  @Override
+  public void loopCompleted() {
+    reporter.advanced(Reporter.TRAINING, Math.min(trainedLoops.incrementAndGet(), totalLoops), totalLoops);
+  }
+
+  @Override
+  public void ended(NetworkResult result) {
+    reporter.report(new NetworkEnded(result, networks));
+  }
+
+  @Override
+  public boolean stopRequested() {
+    return reporter.stopRequested();
+  }
+}

@@ -1,0 +1,273 @@
+package io.entrain.perturbation;
+
+import io.entrain.attributes.NeuronRole;
+import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.files.AtomicFile;
+import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5File;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.perturbation.Effect.PeriodEffect;
+import io.entrain.training.metrics.RecordedUnits;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Writes and reads the file with the results of a perturbation. Sets are the perturbation, the sham, and then the controls.
+ *
+ * <table>
+ * <caption>Datasets</caption>
+ * <tr><td>{@code neurons}</td><td>0-based numbers of the perturbed neurons</td></tr>
+ * <tr><td>{@code bin_edges_ms} (bins + 1)</td><td>edges of the bins, ms after the end of the stimulus</td></tr>
+ * <tr><td>{@code rate_hz}, {@code change_hz}, {@code change_error_hz} (tasks, bins, N)</td><td>rate of each neuron without the
+ *     perturbation, its change, and the standard error of the change over pairs of trials</td></tr>
+ * <tr><td>{@code mean_rate_hz}, {@code mean_change_hz}, {@code mean_change_error_hz} (tasks, bins)</td><td>the same on average over the
+ *     other neurons; of pooled sessions, only those count that can show the effect</td></tr>
+ * <tr><td>{@code beyond} (tasks, sets, bins)</td><td>share of the other neurons whose rate changed by more than three standard
+ *     errors</td></tr>
+ * <tr><td>{@code period_beyond}, {@code period_change_hz}, {@code period_change_error_hz}, {@code correlation_alone}, {@code
+ *     correlation_changed} (tasks, sets, 3)</td><td>the same before, during and after the perturbation; mean change of the rate; mean
+ *     correlation with the targets in single trials</td></tr>
+ * <tr><td>{@code pairs}, {@code event_pairs} (tasks, sets)</td><td>pairs of trials without and with a population event</td></tr>
+ * <tr><td>{@code half_time_ms} (tasks)</td><td>time until half of the effect is gone</td></tr>
+ * <tr><td>{@code other_task} (tasks)</td><td>0-based number of the other task with the nearest activity; -1: there is none</td></tr>
+ * <tr><td>{@code task_distance_hz} (tasks, bins)</td><td>distance of both tasks without the perturbation</td></tr>
+ * <tr><td>{@code position}, {@code position_error} (tasks, sets, bins), {@code period_position}, {@code period_position_error} (tasks,
+ *     sets, 3)</td><td>where the activity lies between the other task (0) and this one (1), and its standard error</td></tr>
+ * <tr><td>{@code nearer_other_alone}, {@code nearer_other_changed} (tasks, sets)</td><td>share of trials that end nearer to any other
+ *     task</td></tr>
+ * <tr><td>{@code recovery_course}, {@code recovery_course_error} (bins), {@code recovery}, {@code recovery_period_ms} (2)</td><td>the
+ *     {@link Recovery} in each bin, its standard error, both in its final period, and this period</td></tr>
+ * <tr><td>{@code recovery_draws} (draws), {@code time_jump} (2)</td><td>if there are any: the recovery for random sets of neurons, and the
+ *     share and the lag of a {@link TimeJump}</td></tr>
+ * </table>
+ */
+public final class PerturbationResultsFile {
+  /** Folder in a data directory. */
+  public static final String FOLDER = "perturbations";
+
+  /** End of the names of the tables with verdicts in this folder. */
+  public static final String VERDICTS_SUFFIX = "-verdicts.csv";
+
+  private static final String ENDING = ".h5";
+  private static final String PERTURBATION = "perturbation";
+
+  private PerturbationResultsFile() {}
+
+  public static Path file(Path directory, PerturbationChoice choice) {
+    return file(directory, choice, ENDING);
+  }
+
+  /** Another file of a perturbation, whose name has this ending. */
+  public static Path file(Path directory, PerturbationChoice choice, String ending) {
+    return directory.resolve(FOLDER).resolve(choice.fileName() + ending);
+  }
+
+  /** The file with the verdicts and warnings of a perturbation. */
+  public static Path reviewFile(Path directory, PerturbationChoice choice) {
+    return file(directory, choice, ".json");
+  }
+
+  /** Lists the names of the perturbations that were read from a table, in a file that is named after this table. */
+  public static void writeScan(Path directory, Path table, List<PerturbationChoice> choices) {
+    String lines = choices.stream().map(choice -> choice.fileName() + "\n").collect(Collectors.joining());
+    AtomicFile.writeText(scanFile(directory, table), lines);
+  }
+
+  public static Path scanFile(Path directory, Path table) {
+    return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + "-scan.txt");
+  }
+
+  /** Whether a file is such a list, of which at least one perturbation is still there, or is among those that are asked for now. */
+  public static boolean isScan(Path file, List<PerturbationChoice> choices) throws IOException {
+    Set<String> known = new HashSet<>(Directories.names(Directories.of(file)));
+    choices.forEach(choice -> known.add(choice.fileName() + ENDING));
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().anyMatch(name -> known.contains(name + ENDING));
+  }
+
+  /**
+   * Reads which perturbation was tested.
+   *
+   * @param fileName name of its files, without extension
+   * @throws ConfigException if none with this name was tested
+   */
+  public static PerturbationChoice choice(Path directory, String fileName) {
+    Path file = directory.resolve(FOLDER).resolve(fileName + ENDING);
+    if (!Files.exists(file)) {
+      List<String> names = names(directory);
+      throw new ConfigException(
+          file + ": there is no such file; "
+              + (names.isEmpty() ? "'entrain perturb' writes one" : "tested were " + String.join(", ", names)));
+    }
+    try (Hdf5File results = Hdf5File.open(file)) {
+      return PerturbationChoice.parse(fileName, results.textAttribute("/", PERTURBATION));
+    }
+  }
+
+  /** Reads the changes of rates by the perturbations in a data directory, by name. {@code wanted} chooses among their files. */
+  public static Map<String, ChangedRates> changedRates(Path directory, RecordedUnits units, Predicate<Path> wanted) {
+    Map<String, ChangedRates> all = new TreeMap<>();
+    for (String name : names(directory)) {
+      Path file = directory.resolve(FOLDER).resolve(name + ENDING);
+      if (wanted.test(file)) {
+        all.put(name, read(file, units));
+      }
+    }
+    return all;
+  }
+
+  /** Another file of the perturbation that has this table of verdicts. */
+  public static Path beside(Path verdicts, String ending) {
+    String name = String.valueOf(verdicts.getFileName());
+    return verdicts.resolveSibling(name.substring(0, name.length() - VERDICTS_SUFFIX.length()) + ending);
+  }
+
+  /**
+   * Reads the series that a report draws for a table of verdicts, by their names; none if the file is missing. Rates are means over the
+   * tasks. The series of the {@link Recovery} are empty if it is not defined, or not stored.
+   */
+  public static Map<String, double[]> meanTimeCourses(Path verdicts) {
+    Path path = beside(verdicts, ENDING);
+    Map<String, double[]> series = new LinkedHashMap<>();
+    if (!Files.exists(path)) {
+      return series;
+    }
+    try (Hdf5File file = Hdf5File.open(path)) {
+      double[] edgesMs = file.doubles("bin_edges_ms");
+      int bins = edgesMs.length - 1;
+      series.put("times_ms", Vectors.of(bins, bin -> (edgesMs[bin] + edgesMs[bin + 1]) / 2));
+      for (String name : List.of("mean_rate_hz", "mean_change_hz")) {
+        double[] hz = file.doubles(name);
+        series.put(name, Vectors.of(bins, bin -> Estimate.of(Vectors.of(hz.length / bins, task -> hz[task * bins + bin])).mean()));
+      }
+      boolean recovers = file.exists("recovery") && !Double.isNaN(file.doubles("recovery")[0]);
+      Function<String, double[]> ofRecovery = name -> recovers && file.exists(name) ? file.doubles(name) : new double[0];
+      series.put("recovery", ofRecovery.apply("recovery_course"));
+      series.put("final_recovery", ofRecovery.apply("recovery"));
+      series.put("recovery_period_ms", ofRecovery.apply("recovery_period_ms"));
+      return series;
+    }
+  }
+
+  static List<String> names(Path directory) {
+    return Directories.names(directory.resolve(FOLDER)).stream().filter(name -> name.endsWith(ENDING))
+        .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
+  }
+
+  private static ChangedRates read(Path path, RecordedUnits units) {
+    try (Hdf5File file = Hdf5File.open(path)) {
+      double[] changes = file.doubles("change_hz");
+      double[] errors = file.doubles("change_error_hz");
+      long[] shape = file.shape("change_hz");
+      if (shape.length != 3 || errors.length != changes.length) {
+        throw new DataFileException(
+            path, "datasets change_hz, change_error_hz", "must be conditions x bins x neurons; run 'entrain perturb' again");
+      }
+      int neurons = Math.toIntExact(shape[2]);
+      int[] perturbed = file.ints("neurons");
+      for (int first = 0; first < changes.length; first += neurons) {
+        for (int neuron : perturbed) {
+          changes[first + neuron] = Double.NaN;
+        }
+      }
+      int[] ofUnits = IntStream.range(0, changes.length).filter(i -> !units.isHidden(i % neurons)).toArray();
+      return ChangedRates.of(Vectors.select(changes, ofUnits), Vectors.select(errors, ofUnits));
+    }
+  }
+
+  /** The folder of other files about a perturbation: the spikes in its trials, and their comparison with a recording. */
+  public static Path folder(Path directory, PerturbationChoice choice) {
+    return file(directory, choice, "");
+  }
+
+  /**
+   * Writes results to a data directory, and returns the file. That of an earlier test of the same perturbation is replaced. Its verdicts
+   * are deleted, so that an interruption does not leave them beside other numbers.
+   */
+  public static Path write(Path directory, PerturbationResults results) {
+    Directories.create(directory.resolve(FOLDER));
+    Directories.remove(reviewFile(directory, results.choice()));
+    Directories.remove(file(directory, results.choice(), VERDICTS_SUFFIX));
+    List<TaskEffects> tasks = results.tasks();
+    List<GroupCounts> others = results.groups().getFirst().tasks();
+    Recovery recovery = results.recovery();
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
+    int neurons = results.networkNeurons();
+    RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
+    if (!recovery.draws().isEmpty()) {
+      writer.doubles("recovery_draws", recovery.draws().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+    results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
+    results.weights().addTo(writer)
+        .attribute("/", PERTURBATION, results.choice().toString())
+        .attribute("/", "trials", results.trials())
+        .ints("neurons", results.perturbed().neurons())
+        .doubles("bin_edges_ms", IntStream.rangeClosed(0, results.bins().count()).mapToDouble(results.bins()::edgeMs).toArray())
+        .array("rate_hz", tasks.stream().map(TaskEffects::ratesHz).toArray(double[][][]::new))
+        .array("change_hz", rates(tasks, RateChange::meanHz))
+        .array("change_error_hz", rates(tasks, RateChange::errorHz))
+        .array("mean_rate_hz", others.stream().map(GroupCounts::aloneHz).map(Estimate::means).toArray(double[][]::new))
+        .array("mean_change_hz", others.stream().map(GroupCounts::changeHz).map(Estimate::means).toArray(double[][]::new))
+        .array("mean_change_error_hz", others.stream().map(GroupCounts::changeHz).map(Estimate::errors).toArray(double[][]::new))
+        .array("beyond", series(tasks, Effect::beyond))
+        .array("period_beyond", periods(tasks, PeriodEffect::beyond))
+        .array("period_change_hz", periods(tasks, effect -> effect.changeHz().mean()))
+        .array("period_change_error_hz", periods(tasks, effect -> effect.changeHz().error()))
+        .array("correlation_alone", periods(tasks, effect -> effect.correlationAlone().mean()))
+        .array("correlation_changed", periods(tasks, effect -> effect.correlationChanged().mean()))
+        .array("pairs", tasks.stream().map(task -> sets(task).mapToInt(Effect::pairs).toArray()).toArray(int[][]::new))
+        .array("event_pairs", tasks.stream().map(task -> sets(task).mapToInt(Effect::events).toArray()).toArray(int[][]::new))
+        .doubles("half_time_ms", tasks.stream().mapToDouble(TaskEffects::halfTimeMs).toArray())
+        .ints("other_task", tasks.stream().mapToInt(task -> task.perturbation().position().other()).toArray())
+        .array("task_distance_hz", tasks.stream().map(task -> task.perturbation().position().distanceHz()).toArray(double[][]::new))
+        .array("position", series(tasks, effect -> Estimate.means(effect.position().changed())))
+        .array("position_error", series(tasks, effect -> Estimate.errors(effect.position().changed())))
+        .array("period_position", series(tasks, effect -> Estimate.means(effect.position().periods().values())))
+        .array("period_position_error", series(tasks, effect -> Estimate.errors(effect.position().periods().values())))
+        .array("nearer_other_alone", ofSets(tasks, effect -> effect.position().nearerAlone()))
+        .array("nearer_other_changed", ofSets(tasks, effect -> effect.position().nearerChanged()))
+        .doubles("recovery_course", Estimate.means(recovery.course()))
+        .doubles("recovery_course_error", Estimate.errors(recovery.course()))
+        .doubles("recovery", new double[] {recovery.atEnd().mean(), recovery.atEnd().error()})
+        .doubles("recovery_period_ms", new double[] {recovery.fromMs(), recovery.toMs()})
+        .write(file(directory, results.choice()));
+    return file(directory, results.choice());
+  }
+
+  private static Stream<Effect> sets(TaskEffects task) {
+    return Stream.concat(Stream.of(task.perturbation(), task.sham()), task.controls().stream());
+  }
+
+  private static double[][][] rates(List<TaskEffects> tasks, Function<RateChange, double[]> values) {
+    return tasks.stream().map(task -> task.neurons().stream().map(values).toArray(double[][]::new)).toArray(double[][][]::new);
+  }
+
+  /** Returns {@code [task][set][index]}. */
+  private static double[][][] series(List<TaskEffects> tasks, Function<Effect, double[]> values) {
+    return tasks.stream().map(task -> sets(task).map(values).toArray(double[][]::new)).toArray(double[][][]::new);
+  }
+
+  private static double[][] ofSets(List<TaskEffects> tasks, ToDoubleFunction<Effect> value) {
+    return tasks.stream().map(task -> sets(task).mapToDouble(value).toArray()).toArray(double[][]::new);
+  }
+
+  private static double[][][] periods(List<TaskEffects> tasks, ToDoubleFunction<PeriodEffect> value) {
+    return series(tasks, effect -> effect.periods().values().stream().mapToDouble(value).toArray());
+  }
+}

@@ -1,0 +1,45 @@
+package io.entrain.perturbation;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.expression.ValueText;
+import io.entrain.recordings.RecordedTrials;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The times of a perturbation count from the event that recorded trials are aligned to, or without such trials from the stimulus. */
+public final class PerturbationTimes {
+  /** A number at the end of a time, alone or added to something. */
+  private static final Pattern WITHOUT_UNIT = Pattern.compile("(?:^|[+-])\\s*(\\d+\\.?\\d*|\\.\\d+)$");
+
+  private PerturbationTimes() {}
+
+  /**
+   * Returns the same time as {@link PerturbationChoice#of} reads it.
+   *
+   * @param option where the time comes from, for messages
+   * @throws ConfigException if it is not 0, and has no unit
+   */
+  public static @Nullable String translate(String option, @Nullable String time, Optional<RecordedTrials> trials) {
+    if (time == null) {
+      return null;
+    }
+    String text = time.strip();
+    requireUnit(option, text, Double.POSITIVE_INFINITY);
+    if (trials.isEmpty() || PerturbationChoice.namesEvent(text, trials.get())) {
+      return text;
+    }
+    String event = trials.get().names().getFirst();
+    return ValueText.isNumber(text) ? event : event + (text.startsWith("-") || text.startsWith("+") ? "" : "+") + text;
+  }
+
+  /** Refuses a number without a unit that may be meant as seconds. From {@code minBareMs} on, such a number counts as ms. */
+  static void requireUnit(String option, String time, double minBareMs) {
+    Matcher number = WITHOUT_UNIT.matcher(time);
+    double bare = number.find() ? Double.parseDouble(number.group(1)) : 0;
+    if (bare != 0 && bare < minBareMs) {
+      throw new ConfigException("%1$s %2$s: needs a unit, such as %2$sms or %2$ss".formatted(option, time));
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package io.entrain.recordings.session;
+
+import io.entrain.attributes.AttributeTable;
+import java.util.Arrays;
+
+/**
+ * Activity that was already counted in bins: of each trial, or of the whole session.
+ *
+ * @param zeroS when the time axis of each part shows 0, s. There is one part for each trial, or a single one
+ * @param segments where the bins of a part lie on its time axis
+ * @param bins number of bins of a part
+ * @param counts spikes in each bin, {@code [(part * bins + bin) * units + unit]}; NaN: no data. Not copied
+ */
+public record BinnedRecording(
+    AttributeTable units, Trials trials, double[] zeroS, Segments segments, double binWidthS, int bins, float[] counts)
+    implements Recording {
+  /** How much of a bin may be outside of the data because of rounding. */
+  private static final double ROUNDING = 1e-6;
+
+  /**
+   * The least value that counts as 0: filters leave rounding errors, which are small compared with the largest value.
+   *
+   * @param values rates or numbers of spikes; not modified
+   */
+  public static double leastError(double[] values) {
+    return -ROUNDING * Arrays.stream(values).filter(Double::isFinite).max().orElse(0);
+  }
+
+  /**
+   * The activity of separate trials, which get clocks of their own that begin at 0.
+   *
+   * @param parts number of trials
+   */
+  public static BinnedRecording ofTrials(AttributeTable units, int parts, double binWidthS, int bins, float[] counts) {
+    return ofTrials(units, parts, Segments.from(0), binWidthS, bins, counts);
+  }
+
+  /** The same with a time axis. */
+  public static BinnedRecording ofTrials(AttributeTable units, int parts, Segments segments, double binWidthS, int bins, float[] counts) {
+    BinnedRecording recording = new BinnedRecording(units, Trials.none(), new double[parts], segments, binWidthS, bins, counts);
+    return parts == 1 ? recording : recording.with(new Trials(AttributeTable.ofRows(parts)));
+  }
+
+  /**
+   * {@inheritDoc}
+   *
+   * <p>If the activity is that of separate trials, there must be as many trials. Their time axis, if known, is 0 at their beginning.
+   */
+  @Override
+  public BinnedRecording with(Trials others) {
+    if (hasOneClock()) {
+      return new BinnedRecording(units, others, zeroS, segments, binWidthS, bins, counts);
+    }
+    Trials ordered = others.describing(zeroS.length);
+    double[] known = ordered.event(Trials.START);
+    double[] starts = Arrays.stream(known).anyMatch(Double::isNaN) ? zeroS : known;
+    double unit = ordered.secondsPerUnit();
+    AttributeTable table = ordered.table().with(Trials.START, Arrays.stream(starts).map(time -> time / unit).toArray());
+    return new BinnedRecording(units, new Trials(table, unit), starts, segments, binWidthS, bins, counts).withZero(Trials.START);
+  }
+
+  /** The same activity of separate trials, whose time axis shows 0 at an event. The trials end with their last bin. */
+  public BinnedRecording withZero(String event) {
+    double[] zeros = trials.event(event);
+    double[] stops = new double[zeros.length];
+    Arrays.setAll(stops, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
+    Trials ended = new Trials(trials.table().with(Trials.STOP, stops), trials.secondsPerUnit());
+    return new BinnedRecording(units, ended, zeros, segments, binWidthS, bins, counts);
+  }
+
+  /** Number of bins up to the last one with data. Programs fill the rest of short trials with NaN. */
+  private int binsWithData(int part) {
+    int end = (part + 1) * bins * units.rows();
+    int first = part * bins * units.rows();
+    while (end > first && Float.isNaN(counts[end - 1])) {
+      end--;
+    }
+    return Math.ceilDiv(end - first, Math.max(1, units.rows()));
+  }
+
+  @Override
+  public BinnedRecording observedOnly(ObservedTimes times) {
+    float[] known = counts.clone();
+    for (int bin = 0; bin < bins; bin++) {
+      double fromS = zeroS[0] + segments.timeS(bin, binWidthS);
+      for (int unit = 0; unit < units.rows(); unit++) {
+        if (!times.contains(unit, fromS, fromS + binWidthS)) {
+          known[bin * units.rows() + unit] = Float.NaN;
+        }
+      }
+    }
+    return new BinnedRecording(units, trials, zeroS, segments, binWidthS, bins, known);
+  }
+
+  @Override
+  public BinnedRecording withUnits(AttributeTable described) {
+    return new BinnedRecording(described, trials, zeroS, segments, binWidthS, bins, counts);
+  }
+
+  @Override
+  public BinnedRecording select(int[] chosenUnits, int[] chosenTrials) {
+    int[] parts = hasOneClock() ? new int[1] : chosenTrials;
+    float[] own = new float[parts.length * bins * chosenUnits.length];
+    int at = 0;
+    for (int part : parts) {
+      for (int bin = 0; bin < bins; bin++) {
+        for (int unit : chosenUnits) {
+          own[at++] = counts[(part * bins + bin) * units.rows() + unit];
+        }
+      }
+    }
+    double[] zeros = Arrays.stream(parts).mapToDouble(part -> zeroS[part]).toArray();
+    return new BinnedRecording(units.select(chosenUnits), trials.select(chosenTrials), zeros, segments, binWidthS, bins, own);
+  }
+
+  @Override
+  public BinnedRecording shifted(double offsetS) {
+    Segments later = new Segments(segments.firstBins(), Arrays.stream(segments.startS()).map(time -> time + offsetS).toArray());
+    BinnedRecording shifted = new BinnedRecording(units, trials, zeroS, later, binWidthS, bins, counts);
+    return hasOneClock() ? shifted : shifted.withZero(Trials.START);
+  }
+
+  @Override
+  public boolean hasOneClock() {
+    return zeroS.length == 1;
+  }
+
+  /** {@inheritDoc} Of separate trials, it is that on their time axis. */
+  @Override
+  public double firstS() {
+    return segments.startS()[0];
+  }
+
+  /** {@inheritDoc} Of separate trials, it is that on their time axis. */
+  @Override
+  public double lastS() {
+    return segments.timeS(bins, binWidthS);
+  }
+
+  @Override
+  public boolean covers(int trial, double fromS, double toS) {
+    double from = fromS - zeroS[part(trial)];
+    double to = toS - zeroS[part(trial)];
+    double rounding = ROUNDING * binWidthS;
+    int last = segments.at(to - rounding);
+    double end = segments.startS()[last] + (segments.end(last, bins) - segments.firstBins()[last]) * binWidthS;
+    return from > firstS() - rounding && to < lastS() + rounding && end > from + rounding;
+  }
+
+  /** Spikes of a bin that is only partly in a new one are divided in proportion to time. */
+  @Override
+  public void count(int trial, int unit, double fromS, double widthS, double[] result) {
+    int part = part(trial);
+    double from = fromS - zeroS[part];
+    double ratio = snapped(widthS / binWidthS);
+    for (int i = 0; i < result.length; i++) {
+      int segment = segments.at(from + i * widthS + ROUNDING * binWidthS);
+      double first = snapped((from - segments.startS()[segment]) / binWidthS) + segments.firstBins()[segment];
+      double begin = first + i * ratio;
+      double end = first + (i + 1) * ratio;
+      boolean inside = begin >= segments.firstBins()[segment] - ROUNDING && end <= segments.end(segment, bins) + ROUNDING;
+      result[i] += inside ? sum(part, unit, begin, end) : Double.NaN;
+    }
+  }
+
+  /** Chooses bins by their part, and by their beginning on the clock of the trials, s. */
+  @FunctionalInterface
+  public interface BinFilter {
+    boolean accepts(int part, double fromS);
+  }
+
+  /** The mean rate of each unit in some of the bins, Hz; NaN if it has no data there. */
+  public double[] meanHz(BinFilter filter) {
+    double[] sums = new double[units.rows()];
+    int[] known = new int[sums.length];
+    for (int row = 0; row < zeroS.length * bins; row++) {
+      if (filter.accepts(row / bins, zeroS[row / bins] + segments.timeS(row % bins, binWidthS))) {
+        for (int unit = 0; unit < sums.length; unit++) {
+          float count = counts[row * sums.length + unit];
+          sums[unit] += Float.isNaN(count) ? 0 : count;
+          known[unit] += Float.isNaN(count) ? 0 : 1;
+        }
+      }
+    }
+    Arrays.setAll(sums, unit -> sums[unit] / (known[unit] * binWidthS));
+    return sums;
+  }
+
+  /** The beginning of the bin that contains a time, s. There must be one clock for all trials. */
+  public double binStartS(double timeS) {
+    double firstS = zeroS[0] + segments.startS()[segments.at(timeS - zeroS[0] + ROUNDING * binWidthS)];
+    return firstS + Math.floor(snapped((timeS - firstS) / binWidthS)) * binWidthS;
+  }
+
+  /** The end of the bin that contains the moment before a time, s. There must be one clock for all trials. */
+  public double binEndS(double timeS) {
+    double firstS = zeroS[0] + segments.startS()[segments.at(timeS - zeroS[0] - ROUNDING * binWidthS)];
+    return firstS + Math.ceil(snapped((timeS - firstS) / binWidthS)) * binWidthS;
+  }
+
+  private static double snapped(double number) {
+    return Math.abs(number - Math.rint(number)) < ROUNDING ? Math.rint(number) : number;
+  }
+
+  /** Spikes between two times in the part, in units of its bins. */
+  private double sum(int part, int unit, double from, double to) {
+    double sum = 0;
+    for (int bin = Math.max(0, (int) from); bin < Math.min(to, bins); bin++) {
+      double share = Math.min(to, bin + 1) - Math.max(from, bin);
+      float count = counts[(part * bins + bin) * units.rows() + unit];
+      sum += share < ROUNDING && Float.isNaN(count) ? 0 : share * count;
+    }
+    return sum;
+  }
+
+  private int part(int trial) {
+    return hasOneClock() ? 0 : trial;
+  }
+}

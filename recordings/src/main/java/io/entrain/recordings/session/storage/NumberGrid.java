@@ -1,0 +1,32 @@
+package io.entrain.recordings.session.storage;
+
+import java.util.stream.IntStream;
+
+/**
+ * An element of a list: numbers of one or more dimensions.
+ *
+ * @param values in C order; not copied
+ */
+public record NumberGrid(long[] shape, double[] values) {
+  /** Whether at most one dimension has more than one element. Nothing is a vector, too. */
+  public boolean isVector() {
+    return values.length == 0 || AxisOrder.isVector(shape);
+  }
+
+  public int rows() {
+    return (int) shape[0];
+  }
+
+  public int columns() {
+    return (int) shape[1];
+  }
+
+  public double[] column(int column) {
+    return IntStream.range(0, rows()).mapToDouble(row -> values[row * columns() + column]).toArray();
+  }
+
+  /** The matrix with rows and columns exchanged. */
+  public NumberGrid transposed() {
+    return new NumberGrid(AxisOrder.reversed(shape), AxisOrder.reverse(values, shape));
+  }
+}

@@ -1,5 +1,0 @@
-/** Internal. What all readers of recordings share: their options, their log, and their questions. */
-@NullMarked
-package io.entrain.session.reading;
-
-import org.jspecify.annotations.NullMarked;

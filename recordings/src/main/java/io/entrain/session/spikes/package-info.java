@@ -1,5 +1,0 @@
-/** Internal. The rules that assign spikes to units, trials and clocks, in any format. */
-@NullMarked
-package io.entrain.session.spikes;
-
-import org.jspecify.annotations.NullMarked;

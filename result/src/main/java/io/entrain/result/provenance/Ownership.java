@@ -1,0 +1,41 @@
+package io.entrain.result.provenance;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Whose files a directory in the root of a cluster holds. Those of a person lie in the folder {@code @NAME}, and those of the cluster's
+ * token in the root itself, with a mark. All others have no owner. Does blocking I/O.
+ *
+ * @param top the directory that was sent or created; all that lies in it has the same owner
+ */
+public record Ownership(Path root, Path top) {
+  /** Marks a directory of the cluster's token. */
+  public static final String CLUSTER_MARK = ".owned";
+
+  /** The ownership of a file or a directory, which need not exist. {@code path}: below the root, without links. */
+  public static Ownership of(Path root, Path path) {
+    Path relative = root.relativize(path);
+    int depth = relative.toString().startsWith(SentDirectory.PERSONAL) ? 2 : 1;
+    return new Ownership(root, root.resolve(relative.subpath(0, Math.min(relative.getNameCount(), depth))));
+  }
+
+  /** The name of a person, or an empty one for the cluster's token. */
+  public Optional<String> owner() {
+    String first = root.relativize(top).getName(0).toString();
+    return first.startsWith(SentDirectory.PERSONAL)
+        ? Optional.of(first.substring(SentDirectory.PERSONAL.length()))
+        : Optional.of("").filter(_ -> Files.exists(top.resolve(CLUSTER_MARK)));
+  }
+
+  /** The folder with an empty file for each person with whom the owner shares the directory. */
+  public Path shares() {
+    return top.resolve(".writers");
+  }
+
+  /** Whether a person may use the files. The cluster's token, whose name is empty, may use all. */
+  public boolean admits(String person) {
+    return person.isEmpty() || owner().map(person::equals).orElse(true) || Files.exists(shares().resolve(person));
+  }
+}

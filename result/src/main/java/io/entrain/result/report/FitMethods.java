@@ -1,0 +1,189 @@
+package io.entrain.result.report;
+
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.Parameter;
+import io.entrain.config.expression.ValueText;
+import io.entrain.config.loading.LoadedConfig;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.input.TimeCourse;
+import io.entrain.input.TrialCurrents;
+import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.Stimulation;
+import io.entrain.request.FitSpec;
+import io.entrain.request.InitSources;
+import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.Provenance;
+import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.result.provenance.ResultInputs;
+import io.entrain.result.provenance.StoredDesign;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.TrialCurrentsFile;
+import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.verdict.ConnectivityCheck;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What one fit has done, from the files in its directory, as clauses for a {@link MethodsParagraph}. */
+final class FitMethods {
+  private final Path directory;
+  private final Provenance provenance;
+  private final FitSpec spec;
+  private final LoadedConfig loaded;
+  private final ExperimentFiles files;
+  private final StoredDesign stored;
+
+  private FitMethods(StoredNetwork network) {
+    directory = network.path();
+    provenance = network.provenance();
+    spec = Objects.requireNonNull(provenance.fit());
+    loaded = network.directory().loaded();
+    files = network.directory().files();
+    stored = StoredDesign.of(network);
+  }
+
+  /** Empty unless {@code fit} has made and scored the network, by today's method, which is the only one that the clauses describe. */
+  static Optional<FitMethods> of(StoredNetwork network) {
+    Provenance provenance = network.provenance();
+    boolean known =
+        provenance.selection() != null && StoredDesign.read(network).isPresent() && NetworkReleases.hasTodaysMethod(network.path())
+            && Files.exists(network.path().resolve(ProvenanceFile.FIT_SUMMARY));
+    return known ? Optional.of(new FitMethods(network)) : Optional.empty();
+  }
+
+  /** From 1; 0 if no trials are known to be held out. */
+  int heldOutFold() {
+    return Objects.requireNonNullElse(provenance.heldOutFold(), 0);
+  }
+
+  boolean isDenoised() {
+    Provenance.Refinement calibration = provenance.pilotRun();
+    return calibration != null && calibration.afterMs() > 0; // only an estimate can be shifted within its bins
+  }
+
+  /** Whether the network has a noise-corrected score. It has none if the recording has only the mean rates of each condition. */
+  boolean isScored() {
+    return VerdictsSection.fit(directory).hasNonNull("verdict");
+  }
+
+  String scoredTrials() {
+    boolean paired = TrialCurrentsFile.read(files).filter(TrialCurrents::fluctuates).isPresent();
+    return when(paired, "the simulated trials of the score came in antithetic pairs, which had opposite trial currents");
+  }
+
+  /** The steps up to the end of the training. All fits have equally many clauses, which are empty if they do not apply. */
+  List<String> training() {
+    ExperimentConfig config = loaded.experiment();
+    boolean coupled = stored.keepsCouplings();
+    boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
+    RecordedUnits units = RecordedUnits.of(config);
+    FitMethod.Description method = FitMethod.of(config).describe(stored.design(), units, parameter("tau_plas"));
+    Optional<String> imaging = NeuronAttributes.imaging(directory);
+    List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
+    List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
+    List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
+    String cell = parameter("cell_model");
+    return List.of(
+        "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
+            units.allNeurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
+            "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
+        when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
+        recording(),
+        when(isPooled(), "the units of several sessions were pooled"),
+        imaging.orElse(""),
+        method.inputs(),
+        method.hiddenNeurons(),
+        "the target current of each " + method.targetedNeuron() + " was computed from " + (isDenoised() ? "the denoised" : "the")
+            + " peri-stimulus time histogram "
+            + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
+            + when(calibrated, ", and corrected for the errors of pilot runs"),
+        coupled
+            ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
+            : withoutCouplings(),
+        when(coupled && had(CouplingOutcome.NOT_DETERMINED), "sessions that did not determine couplings got none"),
+        when(coupled && had(CouplingOutcome.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
+        when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
+        when(spec.excitatory != null, "the units with " + spec.excitatory + " were taken to be excitatory"),
+        when(parameter("plastic_wiring.sign").equals("dale"), "the weights obeyed Dale's law"),
+        method.initialWeights(),
+        when(stimulations.stream().anyMatch(Stimulation::learned), "trials with a stimulation entered the fit"),
+        when(
+            stored.design().start().stimulations(),
+            "the weights from the stimulated neurons were adjusted to reproduce the recorded changes of the mean rates of the others"),
+        when(
+            !driven.isEmpty(),
+            "these stimulations were simulated as currents in the stated direction, so the stimulated neurons did not have their "
+                + "recorded rates: " + String.join(", ", driven)),
+        when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
+        "the weights were then trained by recursive least squares (Arthur et al., 2023)"
+            + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
+        method.caveat(),
+        "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
+        TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
+  }
+
+  private boolean isPooled() {
+    return has("comparison-sessions.csv") || Objects.requireNonNullElse(provenance.sources(), new InitSources()).targetFiles().stream()
+        .flatMap(file -> ConvertedRecording.session(file).stream()).anyMatch(session -> SessionPart.of(session).size() > 1);
+  }
+
+  /** The size of the recording, which the estimated rates describe, too. */
+  private String recording() {
+    return ConvertedRecording.session(directory.resolve(ProvenanceFile.ESTIMATED_RATES)).map(session -> {
+      int sessions = SessionPart.of(session).size();
+      long trials = Arrays.stream(session.trials().numbers("task")).filter(Double::isFinite).count();
+      long folds = heldOutFold() == 0 ? 0 : Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).distinct().count();
+      return "the recording had " + trials + " trials in " + (sessions == 1 ? "one session" : sessions + " sessions")
+          + when(folds > 0, ", which were divided into " + folds + " folds");
+    }).orElse("");
+  }
+
+  String scoredBins() {
+    return ResultInputs.binMsOfComparison(directory).map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
+  }
+
+  private static String variability(TimeCourse course, boolean imaged) {
+    String kind = course.isConstant()
+        ? "were constant within a trial"
+        : "were the sum of a constant and an Ornstein-Uhlenbeck process with a time constant of " + ValueText.plain(course.tauMs()) + " ms";
+    return "trial-to-trial variability was modelled by shared and private currents that " + kind
+        + ", and estimated from the " + (imaged ? "summed activity" : "spike counts") + " of the training trials";
+  }
+
+  /** The result of the connectivity check. */
+  String check() {
+    String result = VerdictsSection.fit(directory).path("check").asText();
+    return "the check " + (result.equals(ConnectivityCheck.NOT_POSSIBLE.text()) ? "was " : "") + result;
+  }
+
+  private String withoutCouplings() {
+    return when(had(CouplingOutcome.NOT_DETERMINED), "single trials did not determine couplings, so ")
+        + (stored.design().keepsOnlyStimulationWeights()
+            ? "the recurrent weights from unstimulated neurons were kept near 0"
+            : "the recurrent weights were fitted to mean responses only");
+  }
+
+  private String parameter(String key) {
+    return loaded.parameters().stream().filter(each -> each.key().equals(key)).map(Parameter::text).findFirst().orElse("");
+  }
+
+  private boolean has(String file) {
+    return Files.exists(directory.resolve(file));
+  }
+
+  private boolean had(CouplingOutcome outcome) {
+    return stored.outcomes().contains(outcome);
+  }
+
+  private static String when(boolean condition, String text) {
+    return condition ? text : "";
+  }
+}

@@ -1,0 +1,67 @@
+package io.entrain.result.table;
+
+import io.entrain.comparison.FoldScore;
+import io.entrain.files.Directories;
+import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.result.CsvTable;
+import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.training.checkpoint.WeightsId;
+import io.entrain.verdict.EffectVerdict;
+import io.entrain.verdict.FoldEffects;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The results of a cross-validation as CSV files, with a row for each fit. */
+public final class FoldTables {
+  /** Name of the table of the scores. */
+  public static final String SCORES = "cross-validation.csv";
+
+  /** End of the names of the tables of effects, in the folder of the perturbations. */
+  public static final String EFFECTS_SUFFIX = "-folds.csv";
+
+  private FoldTables() {}
+
+  /** Writes the scores into the directory of a cross-validation, and returns the file. {@code recording}: its checksum. */
+  public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
+    CsvTable table = new CsvTable(
+        "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "psth_baseline",
+        "determined", "denoised_baseline", "checked", "release");
+    for (FoldScore each : scores) {
+      table.add(
+          each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
+          each.trials(), each.explained(), each.error(), each.psthBaseline(), each.determined(), each.denoisedBaseline(), each.checked(),
+          each.release());
+    }
+    return table.write(directory.resolve(SCORES));
+  }
+
+  /** The file beside a table of effects that has its document. */
+  public static Path documentFile(Path effects) {
+    return effects.resolveSibling(String.valueOf(effects.getFileName()).replaceFirst("\\.csv$", ".json"));
+  }
+
+  /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */
+  public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
+    CsvTable table = new CsvTable(
+        "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
+        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz");
+    Map<Path, String> releases = new HashMap<>();
+    for (FoldEffects group : groups) {
+      for (FoldEffects.InFit fit : group.fits()) {
+        EffectVerdict effect = fit.effect();
+        table.add(
+            group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
+            fit.checkpointLoop(), fit.weightsDigest(), VerdictTable.cells(effect),
+            releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no",
+            effect.rangeLowHz(), effect.rangeHighHz());
+      }
+    }
+    Path file = PerturbationResultsFile.file(directory, choice, EFFECTS_SUFFIX);
+    Directories.create(Directories.of(file));
+    Directories.remove(documentFile(file)); // an interruption must not leave it beside other numbers
+    return table.write(file);
+  }
+}

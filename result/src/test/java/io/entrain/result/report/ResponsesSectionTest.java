@@ -1,0 +1,55 @@
+package io.entrain.result.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.attributes.AttributeTable;
+import io.entrain.comparison.SplitPsths;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ResponsesSectionTest {
+  private static final int ROWS = 60;
+  private static final int NEURONS = 60;
+  private static final int RESPONDING = 25;
+
+  private final SplittableRandom random = new SplittableRandom(1);
+
+  /** The first neurons have a peak of 50 Hz in the second of two tasks, the earlier the higher their number. The others are noise. */
+  private float[][][] psths(double widthRows, double noiseHz) {
+    float[][][] hz = new float[2][ROWS][NEURONS];
+    for (int cell = 0; cell < 2 * ROWS * NEURONS; cell++) {
+      int task = cell / (ROWS * NEURONS);
+      int row = cell / NEURONS % ROWS;
+      int neuron = cell % NEURONS;
+      double distance = (row - (40 - neuron)) / widthRows;
+      hz[task][row][neuron] =
+          (float) (noiseHz * random.nextDouble() + (neuron < RESPONDING ? task * 50 * Math.exp(-distance * distance) : 0));
+    }
+    return hz;
+  }
+
+  private JsonNode section(float[][][] heldOut, double widthRows, double noiseHz) {
+    SplitPsths psths = new SplitPsths(heldOut, heldOut, psths(widthRows, noiseHz), psths(widthRows, noiseHz));
+    return new ResponsesSection(psths, 25).json(AttributeTable.ofRows(NEURONS));
+  }
+
+  @Test
+  void shouldKeepTheHeightOfABriefPeak() {
+    assertThat(section(psths(0.5, 2), 0.5, 2).findValues("highest")).hasSize(RESPONDING).allMatch(hz -> hz.asDouble() >= 50);
+  }
+
+  @Test
+  void shouldSmoothSlowResponsesInNoise() {
+    assertThat(section(psths(10, 30), 10, 30).path("smoothing_ms").asDouble()).isBetween(37.5, 125.0);
+  }
+
+  @Test
+  void shouldChooseAndOrderNeuronsWithoutTheHeldOutTrials() {
+    JsonNode json = section(psths(100, 1000), 0.5, 2);
+    assertThat(json.findValues("neuron")).extracting(JsonNode::asInt)
+        .isEqualTo(IntStream.rangeClosed(1, RESPONDING).boxed().toList().reversed());
+    assertThat(json.findValuesAsText("preferred")).containsOnly("1");
+  }
+}

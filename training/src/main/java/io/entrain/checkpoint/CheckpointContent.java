@@ -1,9 +1,0 @@
-package io.entrain.checkpoint;
-
-/** Which part of a checkpoint to load. */
-public enum CheckpointContent {
-  /** The plastic weights only: sufficient for test trials. */
-  WEIGHTS,
-  /** Weights and P: needed to continue training. */
-  EVERYTHING
-}

@@ -1,8 +1,0 @@
-/**
- * Internal. The files of a data directory, except checkpoints, and the generation of a network, its stimulus and its targets from
- * parameters.
- */
-@NullMarked
-package io.entrain.experiment;
-
-import org.jspecify.annotations.NullMarked;

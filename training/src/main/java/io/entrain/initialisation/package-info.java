@@ -1,8 +1,0 @@
-/**
- * Internal. {@code entrain init}: draws the network, simulates it once without learning, and chooses plastic synapses, stimulus and
- * targets.
- */
-@NullMarked
-package io.entrain.initialisation;
-
-import org.jspecify.annotations.NullMarked;

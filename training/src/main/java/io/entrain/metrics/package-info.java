@@ -1,5 +1,0 @@
-/** Internal. What is measured in trials: correlation with the target, firing rates, histograms; and the file {@code test.h5}. */
-@NullMarked
-package io.entrain.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Internal. The files that commands write, and the check that they replace nothing but their own earlier results. */
-@NullMarked
-package io.entrain.output;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,38 @@
+package io.entrain.training.experiment;
+
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.hdf5.NumericDataset;
+
+/** Reads and checks arrays in the precision of the state. */
+final class RealDatasets {
+  private RealDatasets() {}
+
+  /** Index of the first of {@code count} numbers that is NaN or infinite; -1 if there is none. */
+  static int notFinite(RealArray values, int count) {
+    switch (values) {
+      case RealArray.Float32(float[] singles) -> {
+        for (int i = 0; i < count; i++) {
+          if (!Float.isFinite(singles[i])) {
+            return i;
+          }
+        }
+      }
+      case RealArray.Float64(double[] doubles) -> {
+        for (int i = 0; i < count; i++) {
+          if (!Double.isFinite(doubles[i])) {
+            return i;
+          }
+        }
+      }
+    }
+    return -1;
+  }
+
+  /** Reads {@code count} numbers, starting with element {@code from}, to {@code target[at ..]}. */
+  static void read(NumericDataset dataset, long from, RealArray target, int at, int count) {
+    switch (target) {
+      case RealArray.Float32(float[] singles) -> dataset.read(from, singles, at, count);
+      case RealArray.Float64(double[] doubles) -> dataset.read(from, doubles, at, count);
+    }
+  }
+}

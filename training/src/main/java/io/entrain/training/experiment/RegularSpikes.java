@@ -1,0 +1,76 @@
+package io.entrain.training.experiment;
+
+import io.entrain.config.TimeConfig;
+import java.util.List;
+
+/**
+ * Regular spikes of the feed-forward neurons in one trial. The phase of a neuron begins at a random number from [0, 1) and grows with the
+ * integral of its rate; the neuron fires whenever it reaches 1. So the number of spikes in any period differs from its expectation by less
+ * than one. Not thread-safe.
+ */
+final class RegularSpikes {
+  private final TimeConfig time;
+  private final List<ActiveInputs> rows;
+  private final double[] initialPhases;
+  private final double[] phases;
+
+  /** The neurons with a rate above 0 in {@link #row}, and by how much the phase of each grows in a step. */
+  private int[] active = {};
+  private final double[] increments;
+
+  private final int interval;
+  private int row;
+  private int lastStepOfRow;
+  private int lastStep = Integer.MAX_VALUE;
+
+  RegularSpikes(TimeConfig time, List<ActiveInputs> rows, double[] initialPhases) {
+    this.time = time;
+    this.rows = rows;
+    interval = time.feedForwardInterval();
+    this.initialPhases = initialPhases;
+    phases = new double[initialPhases.length];
+    increments = new double[initialPhases.length];
+  }
+
+  /** Writes the neurons that fire in a step, ascending, and returns their number. Steps may come in any order; ascending is fastest. */
+  int draw(int step, int[] firing) {
+    if (step <= lastStep) {
+      System.arraycopy(initialPhases, 0, phases, 0, phases.length);
+      lastStep = time.silentSteps();
+      selectRow(0, time.stimOffStep() + interval);
+    }
+    int count = 0;
+    while (lastStep < step) {
+      lastStep++;
+      if (lastStep > lastStepOfRow) {
+        selectRow(row + 1, lastStepOfRow + interval);
+      }
+      count = advance(firing);
+    }
+    return count;
+  }
+
+  private void selectRow(int next, int until) {
+    lastStepOfRow = until;
+    row = next;
+    active = rows.get(row).neurons();
+    double[] ratesHz = rows.get(row).ratesHz();
+    for (int i = 0; i < active.length; i++) {
+      double increment = ratesHz[i] * time.dtMs() / 1000;
+      increments[i] = increment < 1 ? increment : 1;
+    }
+  }
+
+  private int advance(int[] firing) {
+    int count = 0;
+    for (int i = 0; i < active.length; i++) {
+      int neuron = active[i];
+      phases[neuron] += increments[i];
+      if (phases[neuron] >= 1) {
+        phases[neuron]--;
+        firing[count++] = neuron;
+      }
+    }
+    return count;
+  }
+}

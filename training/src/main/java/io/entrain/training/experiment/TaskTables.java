@@ -1,0 +1,70 @@
+package io.entrain.training.experiment;
+
+import io.entrain.engine.parallel.Lazy;
+import io.entrain.input.TrialCurrents;
+import io.entrain.network.NeuronTable;
+import io.entrain.recordings.Stimulation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Inputs of one task, in the precision of the state.
+ *
+ * @param targets target currents, one row for each weight update
+ * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
+ * @param stimulation neurons that were stimulated in the recording, and are held at their targets or get a current; empty: none
+ * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
+ * @param activeInputs the rates above 0 in each row of the feed-forward rates. Most neurons are silent in a row
+ */
+public record TaskTables(
+    TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation,
+    Optional<TrialCurrents> trialCurrents, Supplier<List<ActiveInputs>> activeInputs) {
+  private TaskTables(
+      TaskStimulus stimulus, NeuronTable targets, NeuronTable rates, Optional<Stimulation> stimulation, Optional<TrialCurrents> currents) {
+    this(stimulus, targets, rates, stimulation, currents, new Lazy<>(() -> ActiveInputs.of(rates)));
+  }
+
+  /** A task without trial currents. */
+  public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation) {
+    this(stimulus, targets, feedForwardRates, stimulation, Optional.empty());
+  }
+
+  /** A task in which no neurons are held. */
+  public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates) {
+    this(stimulus, targets, feedForwardRates, Optional.empty());
+  }
+
+  /** The same task with other rates of the feed-forward neurons. */
+  public TaskTables with(NeuronTable rates) {
+    return new TaskTables(stimulus, targets, rates, stimulation, trialCurrents);
+  }
+
+  /** The same task with trial currents. */
+  public TaskTables with(TrialCurrents currents) {
+    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents), activeInputs);
+  }
+
+  /** The same task with another description of its stimulation. */
+  public TaskTables with(Stimulation other) {
+    return new TaskTables(stimulus, targets, feedForwardRates, Optional.of(other), trialCurrents, activeInputs);
+  }
+
+  /** The same task with other targets. */
+  public TaskTables withTargets(NeuronTable others) {
+    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents, activeInputs);
+  }
+
+  /** Whether a neuron is held at its target or driven for a part of the trial, so that its own synaptic current need not follow it. */
+  public boolean isHeld(int neuron) {
+    return stimulation.filter(held -> held.stimulates(neuron)).isPresent();
+  }
+
+  /** Measures of all neurons, with NaN for those that are held. */
+  public double[] withoutHeld(double[] ofNeurons) {
+    return stimulation.isEmpty()
+        ? ofNeurons
+        : IntStream.range(0, ofNeurons.length).mapToDouble(neuron -> isHeld(neuron) ? Double.NaN : ofNeurons[neuron]).toArray();
+  }
+}

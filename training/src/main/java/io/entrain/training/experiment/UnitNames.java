@@ -1,0 +1,59 @@
+package io.entrain.training.experiment;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.files.SafeText;
+import io.entrain.training.metrics.RecordedUnits;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Adds the ids of recorded units to texts that have the numbers of neurons. Nothing is added if both are the same in all neurons. */
+public final class UnitNames {
+  private static final int MAX_NAMED = 8;
+
+  /** A perturbation of a list of neurons, such as {@code silence 1,4:6} or {@code drive 2: 0.3}. */
+  private static final Pattern LISTED = Pattern.compile("(?:silence|drive) (\\d{1,9}+(?:[,:]\\d{1,9}+)*+)(?=$|: | from | to )");
+
+  private final List<String> ids;
+
+  /** {@code neurons}: a row for each neuron. */
+  public UnitNames(AttributeTable neurons) {
+    List<String> all = Arrays.stream(RecordedUnits.of(neurons).neurons())
+        .mapToObj(row -> neurons.textOr("id", row, String.valueOf(row + 1))).toList();
+    ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
+  }
+
+  /** The names of the neurons in a data directory. */
+  public static UnitNames in(Path directory) {
+    return new UnitNames(NeuronAttributes.stored(directory));
+  }
+
+  /** Such as {@code neuron 2 = unit 14}. {@code index}: from 0. */
+  public String neuron(int index) {
+    return "neuron " + (index + 1) + (index >= ids.size() ? "" : " = unit " + SafeText.printable(ids.get(index)));
+  }
+
+  /** Turns {@code silence 12,2} into {@code silence 12,2 (units 14, 2)}. Other perturbations stay as they are. */
+  public String perturbation(String text) {
+    Matcher listed = LISTED.matcher(text);
+    if (!listed.lookingAt()) {
+      return text;
+    }
+    List<String> chosen = new ArrayList<>();
+    for (String range : listed.group(1).split(",", -1)) {
+      int[] ends = Arrays.stream(range.split(":", -1)).mapToInt(Integer::parseInt).toArray();
+      int last = ends[ends.length - 1];
+      if (ends.length > 2 || ends[0] < 1 || last < ends[0] || last > ids.size()) {
+        return text;
+      }
+      chosen.addAll(ids.subList(ends[0] - 1, last));
+    }
+    return "%s (%s %s)%s".formatted(
+        listed.group(), chosen.size() == 1 ? "unit" : "units", SafeText.list(chosen, MAX_NAMED, SafeText::printable),
+        text.substring(listed.end()));
+  }
+}

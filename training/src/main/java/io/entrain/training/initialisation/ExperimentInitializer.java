@@ -1,0 +1,216 @@
+package io.entrain.training.initialisation;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.cell.NeuronConstants;
+import io.entrain.cell.WhiteNoise;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.input.EventPulses;
+import io.entrain.input.RateTargets;
+import io.entrain.input.TargetCurrents;
+import io.entrain.network.InitialActivity;
+import io.entrain.network.NeuronRange;
+import io.entrain.network.NeuronTable;
+import io.entrain.network.PermittedSynapses;
+import io.entrain.network.SynapseTable;
+import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.TargetSource;
+import io.entrain.training.experiment.ConstantsFactory;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.ExperimentGenerator;
+import io.entrain.training.experiment.FeedForwardPlan;
+import io.entrain.training.experiment.HiddenNeurons;
+import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.SharedInputs;
+import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.experiment.TargetRowsCheck;
+import io.entrain.training.experiment.TaskStimulus;
+import io.entrain.training.metrics.RecordedUnits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Initialises a data directory in a single process: generates the network, runs the initial pass, generates stimulus and targets, and
+ * writes everything to files.
+ */
+public final class ExperimentInitializer {
+  private final ExperimentDirectory directory;
+  private final ExperimentConfig config;
+  private final TargetDivision division;
+  private final ProgressListener progress;
+  private final ExperimentGenerator generator;
+
+  public ExperimentInitializer(ExperimentDirectory directory, TargetDivision division, ProgressListener progress) {
+    this(directory, directory.loaded().experiment(), division, progress);
+  }
+
+  private ExperimentInitializer(
+      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress) {
+    this.directory = directory;
+    this.config = config;
+    this.division = division;
+    this.progress = progress;
+    NeuronRange all = new NeuronRange(0, config.population().neurons());
+    generator = new ExperimentGenerator(config, all, directory.plugins(), progress);
+  }
+
+  /** Runs the initialisation. If it fails, an earlier initialisation remains valid. */
+  public InitReport run(InitOptions options) {
+    return run(options, _ -> {});
+  }
+
+  /** As the other method. {@code otherFiles} comes last, and writes files that become valid together with the initialisation. */
+  public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
+    FeedForwardPlan inputs =
+        options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
+    TargetPlan all = plan(options, inputs.tables());
+    List<String> notes = new ArrayList<>();
+    AttributeTable known = NeuronAttributes.of(directory.path(), all, RecordedUnits.of(config).count(), notes::add);
+    if (options.neurons().embedded()) {
+      known = NeuronAttributes.withRecorded(known, all.recording().orElseThrow().recordedColumn());
+    }
+    AttributeTable neurons = EventPulses.areInputsOf(config)
+        ? HiddenNeurons.appendTo(known, RecordedUnits.of(config).hiddenCount())
+        : NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
+    ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
+    return new ExperimentInitializer(directory, chosen, division, progress)
+        .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);
+  }
+
+  /** {@code notes}: notes for the user; more are added. */
+  private InitReport run(
+      InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, List<String> notes,
+      Consumer<ExperimentFiles> otherFiles) {
+    WiringChoice wiring = new WiringChoice(
+        config, generator, options.wiring(), neurons,
+        options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
+    NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    List<Stimulation> stimulations = plan.stimulations().stream().map(each -> HiddenNeurons.include(each, config, neurons)).toList();
+    return directory.files().replace(files -> {
+      files.writeNeurons(neurons);
+      NeuronAttributes.note(neurons).ifPresent(notes::add);
+      InitReport report = write(files, plan, inputs, constants, options, wiring, stimulations, notes);
+      otherFiles.accept(files);
+      return report;
+    });
+  }
+
+  private InitReport write(
+      ExperimentFiles files,
+      TargetPlan plan,
+      FeedForwardPlan inputs,
+      NeuronConstants constants,
+      InitOptions options,
+      WiringChoice wiring,
+      List<Stimulation> stimulations,
+      List<String> notes) {
+    @Nullable SynapseTable staticSynapses = wiring.staticSynapses();
+    if (staticSynapses != null) {
+      files.writeStatic(staticSynapses);
+    }
+    InitialActivity activity = initialPass(constants, staticSynapses, options.threads());
+    Optional<String> synchrony = SynchronyCheck
+        .warning(
+            config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony());
+    synchrony.ifPresent(notes::add);
+    SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
+    Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
+    shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
+    options.wiring().couplings().map(InitialCouplings::penalty).ifPresent(files::writeChangePenalty);
+    List<TaskStimulus> stimulus = generator.stimulus(plan.tasks(), options.largestStimulus());
+    files.writeStimulus(stimulus);
+    if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {
+      notes.add(ExperimentFiles.DRAWN_STIMULUS);
+    }
+    List<NeuronTable> feedForwardRates = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
+    if (feedForwardRates.size() > 1) {
+      feedForwardRates = Stimulation.completed(feedForwardRates, stimulations);
+    }
+    if (config.population().feedForward() > 0) {
+      files.writeFeedForwardRates(feedForwardRates);
+    }
+    List<NeuronTable> targets = targets(plan, constants, activity, notes);
+    if (options.refinement() != TargetRefinement.NONE) {
+      Experiment draft =
+          Experiment.of(
+              config, constants, staticSynapses, plasticSynapses,
+              options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
+              Experiment.taskTables(stimulus, targets, feedForwardRates, stimulations));
+      TargetRefinement.Refined refined = options.refinement().refineWithCouplings(draft, options.threads(), progress);
+      targets = refined.targets();
+      plasticSynapses = refined.plasticSynapses();
+    }
+    files.writePlastic(plasticSynapses, shared);
+    files.writeRows(ExperimentFiles.TARGETS, "utarg", targets, "");
+    if (plan.fromRates()) {
+      ShownRates shown = ShownRates.of(config, plan.recording().orElseThrow());
+      files.writeRates(generator.targets("rates", shown.rates(), plan.tasks()), shown.trials());
+    }
+    if (!stimulations.isEmpty()) {
+      files.writeStimulations(stimulations);
+    }
+    files.writeInitial(activity, config.population());
+    files.writeParameters(directory.loaded());
+    return InitReport.of(config, activity, plan.tasks(), notes, synchrony);
+  }
+
+  /** {@code inputTables}: number of tables with rates of feed-forward neurons. */
+  private TargetPlan plan(InitOptions options, int inputTables) {
+    TargetPlan plan =
+        options.targets() == null
+            ? TargetPlan.generated(options.tasks() == 0 ? inputTables : options.tasks())
+            : options.neurons().embedded() ? embed(options.targets(), options.threads()) : TargetPlan.read(config, options.targets());
+    if (options.tasks() != 0 && options.tasks() != plan.tasks()) {
+      throw new ConfigException("tasks = %d: the target files contain %d".formatted(options.tasks(), plan.tasks()));
+    }
+    int undisturbed = plan.tasks() - plan.stimulations().size();
+    if (inputTables != 1 && inputTables != undisturbed) {
+      throw new ConfigException(
+          "--feedforward-rates: the files contain %d conditions, and the experiment has %d; give one table for each, or one for all"
+              .formatted(inputTables, undisturbed));
+    }
+    return plan;
+  }
+
+  private TargetPlan embed(TargetSource source, int threads) {
+    NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    SynapseTable synapses = generator.staticSynapses();
+    return Embedding.plan(config, source, trial -> {
+      progress.advanced("matching neurons by rate", 0, 1);
+      return InitialPass.run(config, constants, synapses, threads, trial);
+    });
+  }
+
+  private NeuronConstants withNoise(NeuronConstants constants, double sig) {
+    double[] strengths = new double[constants.neurons()];
+    Arrays.fill(strengths, sig);
+    double tauMs = config.dynamics().cell().lif().tauMemeMs();
+    return new NeuronConstants(
+        constants.synapses(), constants.cell(), constants.refractorySteps(),
+        WhiteNoise.of(config.dynamics().noise().model(), strengths, config.time().dtMs(), tauMs));
+  }
+
+  private InitialActivity initialPass(NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
+    progress.advanced("initial pass", 0, 1);
+    InitialActivity activity = InitialPass.run(config, constants, staticSynapses, threads);
+    progress.advanced("initial pass", 1, 1);
+    return activity;
+  }
+
+  private List<NeuronTable> targets(TargetPlan plan, NeuronConstants constants, InitialActivity activity, List<String> notes) {
+    TargetCurrents currents = plan.currents(config, directory.plugins(), constants, activity, notes);
+    if (currents instanceof RateTargets ofRates) {
+      currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());
+    }
+    List<NeuronTable> targets = generator.targets("targets", currents, plan.tasks());
+    TargetRowsCheck.requireNumbers(targets, plan, plan.origin(config));
+    return targets;
+  }
+}

@@ -1,0 +1,85 @@
+package io.entrain.training.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.entrain.config.Precision;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.network.NeuronRange;
+import io.entrain.network.NeuronTable;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class TestCorrelationsTest {
+  private static final double[] TARGET = {1, 2, 3, 4};
+  private static final NeuronRange BOTH = new NeuronRange(0, 2);
+
+  @Test
+  void shouldDistinguishSingleTrialsFromTheirMean() {
+    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
+    sums.add(currents(2, 1, 4, 3), BOTH);
+    sums.add(currents(0, 3, 2, 5), BOTH);
+    TestCorrelations correlations = sums.correlations(_ -> true, Optional.empty());
+    assertThat(correlations.singleTrials()[0]).isCloseTo((0.6 + 7 / Math.sqrt(65)) / 2, within(1e-12));
+    assertThat(correlations.meanOfTrials()[0]).isCloseTo(1, within(1e-9));
+  }
+
+  @Test
+  void shouldMeasureCurrentsOfAnyUnit() {
+    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1e-12));
+    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12), BOTH);
+    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12), BOTH);
+    TestCorrelations correlations = sums.correlations(_ -> true, Optional.empty());
+    assertThat(correlations.meanOfTrials()[0]).isCloseTo(0.8, within(1e-9));
+    assertThat(correlations.explained().orElseThrow().shares()[0]).isCloseTo(1 - 2 / 5.0, within(1e-6));
+  }
+
+  /** The noise of the trials, 1 in each row, is not part of the error. */
+  @Test
+  void shouldTakeTheNoiseOfTrialsOutOfTheExplainedVariance() {
+    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
+    sums.add(currents(2, 1, 4, 3), BOTH);
+    sums.add(currents(0, 3, 2, 5), BOTH);
+    assertThat(sums.correlations(_ -> true, Optional.empty()).explained().orElseThrow().errors()[0]).isCloseTo(-1, within(1e-6));
+  }
+
+  @Test
+  void shouldNotKnowTheExplainedVarianceAfterOneTrial() {
+    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
+    sums.add(currents(1, 2, 3, 4), BOTH);
+    assertThat(sums.correlations(_ -> true, Optional.empty()).explained()).isEmpty();
+  }
+
+  @Test
+  void shouldLeaveOutNeuronsThatAreNotTrainedOrConstant() {
+    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
+    sums.add(currents(2, 1, 4, 3), BOTH);
+    assertThat(sums.correlations(neuron -> neuron > 0, Optional.empty()).singleTrials()).containsOnly(Double.NaN);
+    assertThat(sums.correlations(neuron -> neuron > 0, Optional.empty()).meanOfTrials()).containsOnly(Double.NaN);
+  }
+
+  @Test
+  void shouldInterpolateQuartilesOverNeuronsWithACorrelation() {
+    assertThat(TestCorrelations.Summary.of(new double[] {0.5, Double.NaN, 0.125, 0.25, 1}))
+        .isEqualTo(new TestCorrelations.Summary(4, 0.46875, 0.21875, 0.375, 0.625));
+    assertThat(TestCorrelations.Summary.of(new double[] {Double.NaN}).neurons()).isZero();
+  }
+
+  /** Targets of two neurons. */
+  private static NeuronTable targets(double scale) {
+    RealArray[] rows = new RealArray[TARGET.length];
+    for (int row = 0; row < rows.length; row++) {
+      rows[row] = RealArray.copyOf(Precision.FLOAT64, new double[] {scale * TARGET[row], scale * TARGET[row]}, 2);
+    }
+    return new NeuronTable(BOTH, rows);
+  }
+
+  /** Currents of the first neuron; the second one has a constant current. */
+  private static double[][] currents(double... rows) {
+    double[][] table = new double[rows.length][];
+    for (int row = 0; row < rows.length; row++) {
+      table[row] = new double[] {rows[row], 0.5};
+    }
+    return table;
+  }
+}
