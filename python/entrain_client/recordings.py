@@ -64,7 +64,7 @@ class Recording:
 
     def __repr__(self) -> str:
         tasks, rows, neurons = self.rates_hz.shape
-        return f"{neurons} neurons, {tasks} tasks, {rows} bins from {self.times_s[0]:g} s ({self.file})"
+        return f"{neurons} neurons, {tasks} conditions, {rows} bins from {self.times_s[0]:g} s ({self.file})"
 
     def to_pandas(self) -> Any:
         """A DataFrame with a row for each condition, time and neuron: ``rate_hz``. Needs pandas."""
@@ -389,7 +389,7 @@ def convert(
     ``from`` and ``to``, and perhaps ``direction`` (``"excite"`` or ``"inhibit"``) and ``intensity``.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
-    120 neurons, 2 tasks, 125 bins from -0.5 s (session.h5)
+    120 neurons, 2 conditions, 125 bins from -0.5 s (session.h5)
     """
     if sessions is None and pooling.is_list_of_sources(session, trials, units):
         sessions = pooling.table_of(cast(Sequence[Session], session), trials, units, simultaneous or blocks)
