@@ -39,7 +39,9 @@ public sealed interface RestorePoint {
 
   /** The checkpoint that an option names; null if the option is not given. */
   static @Nullable RestorePoint ofOption(@Nullable String text) {
-    return text == null ? null : of(text);
+    return text == null
+        ? null
+        : parse(text).orElseThrow(() -> new ConfigException("restore = " + text + ": must be latest, best, or the number of a loop"));
   }
 
   /** Inverse of {@link #text}; empty for any other text. */
