@@ -72,7 +72,7 @@ class RealisticFitIT {
     Path network = folder.resolve("failed");
     CommandRun fit =
         fit(network, "-n", 2, "--set", "penlamFF = 1e6", "--set", "penlambda = 1e6", "--set", "feedforward_rates.args.tonic = 0");
-    assertThat(fit.out()).contains("the mean rate differs from the recorded one", "Hz instead of", "  Network  ", "This fit has failed")
+    assertThat(fit.out()).contains("the mean rate differs from the recorded one", "Hz instead of", "Held-out R", "This fit has failed")
         .doesNotContain("check: passed");
     assertThat(fit.code()).isOne();
   }
