@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.engine.simulation.LocalNetworkPart;
-import io.entrain.training.simulation.OnProcessors;
 import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.SpikeObserver;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.simulation.OnProcessors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.LocalNetworkPart;
-import io.entrain.training.simulation.OnProcessors;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -13,6 +12,7 @@ import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.simulation.OnProcessors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -38,6 +38,7 @@ public class ShardActor extends AbstractBehavior<ShardActor.RunLoop> {
     int shard();
   }
 
+  /** The loop is complete on this shard. */
   public record LoopCompleted(int shard, PartSummary summary) implements LoopEnded {}
 
   /** The loop has failed. The state of the shard can no longer be used. */

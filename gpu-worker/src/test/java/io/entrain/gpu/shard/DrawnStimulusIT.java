@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.LocalNetworkPart;
-import io.entrain.training.simulation.OnProcessors;
 import io.entrain.engine.simulation.StimulusRows;
 import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.network.NeuronRange;
+import io.entrain.training.simulation.OnProcessors;
 import io.entrain.training.verify.ChangedInputs;
 import io.entrain.training.verify.RandomNetwork;
 import java.util.ArrayList;
