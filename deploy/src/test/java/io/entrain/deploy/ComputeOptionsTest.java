@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 /** The JVM ignores an option for a method that does not exist, so that a renamed kernel would only become slow. */
 class ComputeOptionsTest {
   private static final Path OPTIONS = Path.of("../cli/compute.options");
-  private static final List<String> MODULES = List.of("engine", "recordings", "training", "evaluation", "fit", "analysis");
+  private static final List<String> MODULES =
+      List.of("engine", "recordings", "training", "perturbation", "comparison", "fit", "analysis", "result");
 
   /** Options for the methods of libraries name their package, and are not checked. */
   private static final Pattern INLINING =
