@@ -232,7 +232,7 @@ class PulseFitIT {
         () -> CrossValidationJob.run(CrossValidateRequest.of(folder, recording, coupled, 1), JobContext.local(1, JobListener.NONE)))
         .hasMessageStartingWith("`couplings`");
     assertThatThrownBy(() -> fit(new FitSpec().withHidden(10))).hasMessageContaining("only a network with `inputs` pulses");
-    assertThatThrownBy(() -> SPEC.withHidden(5000)).hasMessage("`hidden` 5000: must be from 0 to 4096");
+    assertThatThrownBy(() -> fit(SPEC.withHidden(5000))).hasMessage("`hidden` 5000: must be from 0 to 4096");
   }
 
   @Test
