@@ -32,10 +32,14 @@ public final class ProgressLines implements AutoCloseable {
   }
 
   private void schedule(long delayMs) {
-    Future<?> _ = timer.schedule(() -> {
+    Future<?> _ = timer.schedule(() -> print(delayMs), delayMs, TimeUnit.MILLISECONDS);
+  }
+
+  private synchronized void print(long delayMs) {
+    if (!timer.isShutdown()) {
       output.accept(status());
       schedule(Math.min(2 * delayMs, LONGEST_MS));
-    }, delayMs, TimeUnit.MILLISECONDS);
+    }
   }
 
   /** As {@link io.entrain.engine.parallel.ProgressListener#advanced}. */
@@ -51,7 +55,7 @@ public final class ProgressLines implements AutoCloseable {
     total = steps;
   }
 
-  private synchronized Status status() {
+  private Status status() {
     return new Status(phase, done, total, text(phase, done, total, Duration.ofNanos(System.nanoTime() - phaseStart), left));
   }
 
@@ -62,8 +66,9 @@ public final class ProgressLines implements AutoCloseable {
         + left.until(total, elapsed.toNanos()).map(time -> ", " + RunText.time(time) + " left").orElse(", for " + RunText.time(elapsed));
   }
 
+  /** No line follows this call. */
   @Override
-  public void close() {
+  public synchronized void close() {
     timer.shutdownNow();
   }
 }

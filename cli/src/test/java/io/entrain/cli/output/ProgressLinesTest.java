@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,21 @@ class ProgressLinesTest {
       lines.advanced("trials", 0, 20);
       assertThat(printed.take()).startsWith("trials: 0 of 20, for ");
     }
+  }
+
+  @Test
+  void shouldNotEndWhileALineIsBeingPrinted() throws InterruptedException {
+    CompletableFuture<ProgressLines> created = new CompletableFuture<>();
+    BlockingQueue<Thread.State> states = new LinkedBlockingQueue<>();
+    created.complete(new ProgressLines(_ -> {
+      Thread closer = Thread.ofPlatform().start(created.join()::close);
+      while (closer.isAlive() && closer.getState() != Thread.State.BLOCKED) {
+        Thread.onSpinWait();
+      }
+      states.add(closer.getState());
+    }));
+
+    assertThat(states.take()).isEqualTo(Thread.State.BLOCKED);
   }
 
   @Test
