@@ -8,6 +8,7 @@ public final class Words {
   private Words() {}
 
   /** As {@link String#format}, with the same digits in every country. */
+  @SuppressWarnings("AnnotateFormatMethod") // the annotations of Error Prone are no dependency
   public static String format(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
   }

@@ -51,7 +51,7 @@ final class LearningCurveHdf5 {
     } catch (IOException e) {
       throw IoFailures.reading(table, e);
     } catch (UncheckedIOException e) {
-      throw IoFailures.reading(table, e.getCause());
+      throw IoFailures.reading(table, Objects.requireNonNull(e.getCause()));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw changed(table, e);
     }

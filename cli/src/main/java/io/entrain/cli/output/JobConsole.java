@@ -221,10 +221,12 @@ public class JobConsole implements JobListener, AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    handleSignals(false);
-    endStep();
-    pending.forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
-    pending.clear();
+  public void close() {
+    synchronized (this) {
+      handleSignals(false);
+      endStep();
+      pending.forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
+      pending.clear();
+    }
   }
 }

@@ -72,7 +72,7 @@ public record RunOptions(TrainOptions training, int initTasks, boolean total, @N
   }
 
   /** The options in the HTTP API, in messages between nodes, and in files. */
-  private static final class Json extends TrainingChoices {
+  static final class Json extends TrainingChoices {
     public int initTasks;
     public boolean total;
     @JsonInclude(JsonInclude.Include.NON_NULL)

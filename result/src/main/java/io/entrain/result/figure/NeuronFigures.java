@@ -144,8 +144,8 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
   IntFunction<Panel> sources() {
     Map<String, float[][]> sources = trials().sources();
     int colours = Colours.GROUPS.size();
-    List<String> named = sources.keySet().stream().sorted(Comparator.comparingDouble(area -> -strength(sources.get(area))))
-        .limit(sources.size() <= colours ? colours : colours - 1).toList();
+    List<String> named = sources.entrySet().stream().sorted(Comparator.comparingDouble(area -> -strength(area.getValue())))
+        .map(Map.Entry::getKey).limit(sources.size() <= colours ? colours : colours - 1).toList();
     double[] x = rowTimes();
     return neuron -> {
       List<Series> series = new ArrayList<>();
