@@ -44,7 +44,7 @@ class RoutesTest {
   private static final AccessToken READER = AccessToken.random();
   private static int port;
 
-  private record Operation(String method, String template, JsonNode description) {
+  record Operation(String method, String template, JsonNode description) {
     Set<String> parameters(String place) {
       Set<String> names = new TreeSet<>();
       for (JsonNode parameter : description.path("parameters")) {
