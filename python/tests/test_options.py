@@ -41,7 +41,7 @@ FITS = [
     Case(None, dict(seed=4, nloops=4, no_couplings=True, no_variability=True), dict(no_variability=None, variability=False)),
     Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True)),
 ]
-PERIOD = {"from": "50ms", "to": "cue+200ms"}
+PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
 CASES = {
     "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:]],
