@@ -51,7 +51,7 @@ CASES = {
         Case("trained", dict(spikes="all", spikes_format="npz", no_plot=True)),
     ],
     "perturb": [
-        Case("fitted", dict(silence="1:2", ntrials=3, controls=2, format="svg", **PERIOD), dict(silence=[0, 1], **IN_PYTHON)),
+        Case("fitted", dict(silence="1,2", ntrials=3, controls=2, format="svg", **PERIOD), dict(silence=[0, 1], **IN_PYTHON)),
         Case("fitted", dict(drive="25%: 0.3", ntrials=2, restore="latest", spikes="all", no_plot=True), dict(drive=("25%", 0.3))),
         Case("fitted", dict(cut="from.neuron < 5", ntrials=2, spikes="all", spikes_format="npz", recording="session.h5", no_plot=True)),
         Case("fitted", dict(shift="cue: 40ms", ntrials=2, no_plot=True), dict(shift=("cue", 40))),
