@@ -85,7 +85,7 @@ final class PerturbDocument {
     return document;
   }
 
-  /** An overview of several perturbations. Each has a result of its own, with its details and figures. */
+  /** An overview of several perturbations. The details and figures of each are in a separate result. */
   static Document of(List<PerturbJob.Effect> effects, List<Warning> warnings) {
     List<EffectVerdict> verdicts = effects.stream().flatMap(effect -> effect.verdicts().stream()).toList();
     Document document = Document.of(

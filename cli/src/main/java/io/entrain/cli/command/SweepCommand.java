@@ -10,7 +10,7 @@ import io.entrain.request.SweepRequest;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** A sweep. In the root of a cluster, each of its networks can become a run of its own. */
+/** Runs a parameter sweep. In the root of a cluster, each network can be submitted as a separate run. */
 public final class SweepCommand extends JobCommand {
   @Section("On a cluster")
   @Option(

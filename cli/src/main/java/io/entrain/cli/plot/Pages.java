@@ -12,7 +12,7 @@ record Pages(Figure figure) {
 
   private static final double MARGIN = 4;
   private static final double CAPTION_HEIGHT = 10;
-  /** The room around a panel that has a letter and labels of its own. */
+  /** The margins of a panel that has a panel letter and axis labels. */
   private static final double LEFT = 34;
   private static final double BOTTOM = 27;
   private static final double TITLE = 14;

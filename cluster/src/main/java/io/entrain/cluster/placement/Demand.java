@@ -29,7 +29,7 @@ public record Demand(String run, int nodes, Work work, boolean begun) {
       return new Work(network, Integer.MAX_VALUE, firstNode, false);
     }
 
-    /** A stage of a job that runs in one process, which has a heap of its own. */
+    /** A stage of a job that runs in one separate process, with a separate heap. */
     public static Work ofProcess(String firstNode) {
       return new Work(Footprint.UNKNOWN, 1, firstNode, false);
     }

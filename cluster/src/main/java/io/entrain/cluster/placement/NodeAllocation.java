@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides for {@link NodeDirectory}. A message only changes what it knows. {@link #reconcile} then renews the {@link NodePlan}, and lets
- * each {@link Lease} compare its nodes with the plan. So a node that is lost, joins or is drained needs no case of its own, and neither
+ * each {@link Lease} compare its nodes with the plan. So a node that is lost, joins or is drained needs no special handling, and neither
  * does a run that arrives or ends. It is deterministic and free of I/O. Not thread-safe.
  */
 final class NodeAllocation {
