@@ -3,6 +3,7 @@ package io.entrain.cluster.host;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -96,7 +97,8 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
 
   @Override
   public Receive<ShardProtocol.Order> createReceive() {
-    return newReceiveBuilder().onAnyMessage(this::onOrder).onSignal(Terminated.class, ended -> onHostEnded(ended.getRef())).build();
+    return newReceiveBuilder().onAnyMessage(this::onOrder).onSignal(Terminated.class, ended -> onHostEnded(ended.getRef()))
+        .onSignal(PostStop.class, _ -> endIdleProcess()).build();
   }
 
   private Behavior<ShardProtocol.Order> onOrder(ShardProtocol.Order order) {
@@ -105,7 +107,7 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
           "epoch " + open.order().epoch() + " begins",
           new Work(
               host -> host.job == null || !Path.of(open.order().directory()).startsWith(host.job),
-              () -> spawnHost(ShardHost.create(open.order(), opener, hardware, open.epoch()), null, ShardHost.End::new)));
+              () -> openShards(open)));
       case ShardProtocol.StartJob start -> replaceWork(
           "a job begins",
           new Work(
@@ -125,6 +127,19 @@ public final class NodeManager extends AbstractBehavior<ShardProtocol.Order> {
         tellIfIdle();
       }
       case ShardProtocol.Leave(String reason) -> leave(reason);
+    }
+    return this;
+  }
+
+  /** The shards may need the memory of a process that only waits for another job. */
+  private void openShards(ShardProtocol.OpenShards open) {
+    endIdleProcess();
+    spawnHost(ShardHost.create(open.order(), opener, hardware, open.epoch()), null, ShardHost.End::new);
+  }
+
+  private Behavior<ShardProtocol.Order> endIdleProcess() {
+    if (jobs != null) {
+      jobs.endIdleProcess();
     }
     return this;
   }

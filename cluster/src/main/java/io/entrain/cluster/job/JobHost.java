@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs a job in a child process, and passes messages between it and its supervisor, which may be on another node. The job is stopped on
- * request, or when the supervisor has stopped. The actor stops when the process has ended, so that the node does one thing at a time.
+ * request, or when the supervisor has stopped. The actor stops when the job has ended, so that the node does one thing at a time.
  * It always reports its end: a death watch on it could overtake a report that has to be sent again. If a report cannot be
  * sent at all, the job is stopped, and ends with this failure.
  */

@@ -4,7 +4,7 @@ import io.entrain.cluster.run.Job;
 import java.nio.file.Path;
 
 /**
- * All that the process of a job needs to know. It is the first line of its standard input, so a request never becomes a command line.
+ * All that the process of a job needs to know. It is a line of its standard input, so a request never becomes a command line.
  *
  * @param attempt a number that the reports repeat
  * @param run id of the run

@@ -1,6 +1,5 @@
 package io.entrain.cluster.job;
 
-import io.entrain.cluster.memory.HeapLimit;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.FailureKind;
@@ -22,21 +21,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The child process of a node in which a job runs, so that a job that exhausts its heap or hangs harms nothing else. Messages are
  * lines of JSON on its standard input and output. It also prints an empty line as a heartbeat, and is killed if it falls silent, which
- * frees its locks for another process. Thread-safe.
+ * frees its locks for another process. An instance follows one job. Thread-safe.
  */
 final class JobProcess {
   private static final Logger LOG = LoggerFactory.getLogger(JobProcess.class);
 
   /** Time between two heartbeats of the process. */
   static final Duration HEARTBEAT = Duration.ofSeconds(1);
+  /** Begins the line of an order, so that a process can tell it from a late command of its last job. */
+  static final String ORDER = "order ";
+  /** A process prints this line before its last report if it can run another job. */
+  static final String REUSABLE = "reusable";
   /** A process that is killed together with its node must not fail its run, so its end is reported only after this time. */
   private static final Duration NODE_SURVIVAL = Duration.ofSeconds(1);
   /** The exit code of a process that SIGKILL has ended, and those of other signals with which a machine or a batch system ends it. */
@@ -44,14 +49,26 @@ final class JobProcess {
   private static final Set<Integer> TERMINATED = Set.of(129, 130, 140, 143);
 
   private final Consumer<JobProtocol.Report> reports;
-  private final BlockingQueue<Object> input = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> input = new LinkedBlockingQueue<>();
   private final Duration maxSilence;
   /** The heartbeats that were missed in a row. They are counted, because the clock also runs while the whole machine is suspended. */
   private final AtomicInteger missedHeartbeats = new AtomicInteger();
   private volatile boolean hung;
   private volatile boolean stopped;
   private volatile boolean cancelled;
+  private boolean reusable;
   private final CompletableFuture<Void> overdue = new CompletableFuture<>();
+  /** The process, as long as it belongs to this job. */
+  private final AtomicReference<@Nullable Process> own = new AtomicReference<>();
+
+  /** {@code errors}: the last lines of its standard error, once it has ended. */
+  record Child(Process process, CompletableFuture<String> errors) {
+    static Child start(ProcessBuilder builder) throws IOException {
+      Process process = builder.start();
+      preferForKilling(process);
+      return new Child(process, CompletableFuture.supplyAsync(() -> lastErrors(process), Thread.ofVirtual()::start));
+    }
+  }
 
   /** {@code reports}: receives all but the last report of the process. */
   JobProcess(Consumer<JobProtocol.Report> reports, Duration maxSilence) {
@@ -70,7 +87,7 @@ final class JobProcess {
 
   /** Sends a command, now or when the process has started. Does not block. */
   void send(JobProtocol.Command command) {
-    input.add(command);
+    input.add(Json.exactText(command));
   }
 
   /** Asks the job to stop, and kills the process if it has not ended after a time. This damages no file. Does not block. */
@@ -80,44 +97,52 @@ final class JobProcess {
     stopped = true;
   }
 
-  /** Starts the process, and blocks until it has ended. */
-  JobProtocol.Ended run(JobOrder order, ProcessBuilder builder) {
-    try (HeapLimit _ = HeapLimit.open(order.hardware().heaps().besideJobBytes())) {
-      return follow(order, builder.start());
-    } catch (IOException e) {
-      return failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());
-    }
-  }
-
-  /** Gives a process its order, and passes on its reports until it has ended. */
-  JobProtocol.Ended follow(JobOrder order, Process process) {
-    preferForKilling(process);
-    var _ = overdue.thenRun(process::destroyForcibly);
+  /**
+   * Gives a process its order, and passes on its reports until the job has ended. The process has then ended, too, unless {@code keeper}
+   * has got it for another job.
+   */
+  JobProtocol.Ended follow(JobOrder order, Child child, Consumer<Child> keeper) {
+    Process process = child.process;
+    own.set(process);
+    var _ = overdue.thenRun(this::kill);
     Thread writer = Thread.ofPlatform().daemon().name("entrain-job-input").start(() -> write(order, process));
-    Thread.ofVirtual().name("entrain-job-watch").start(() -> killIfSilent(process));
-    CompletableFuture<String> errors = CompletableFuture.supplyAsync(() -> lastErrors(process), Thread.ofVirtual()::start);
+    Thread.ofVirtual().name("entrain-job-watch").start(this::killIfSilent);
     try {
       Optional<JobProtocol.Ended> ended = read(process);
-      int code = process.onExit().join().exitValue();
+      if (ended.isPresent() && reusable && !cancelled && own.compareAndSet(process, null)) {
+        writer.interrupt();
+        writer.join();
+        keeper.accept(child);
+        return ended.get();
+      }
+      if (reusable) {
+        kill(); // it would wait for another order
+      }
+      int code = process.waitFor();
       ended.map(JobProtocol.Ended::failure).filter(failure -> !failure.kind().retried())
           .ifPresent(
               failure -> LOG
-                  .warn("{} in {} has failed: {}\n{}", order.job().command(), order.directory(), failure.message(), errors.join()));
-      return ended.orElseGet(() -> withoutReport(order, code, errors.join()));
+                  .warn("{} in {} has failed: {}\n{}", order.job().command(), order.directory(), failure.message(), child.errors.join()));
+      return ended.orElseGet(() -> withoutReport(order, code, child.errors.join()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a job ended", e);
     } finally {
-      process.destroyForcibly();
+      kill();
       writer.interrupt();
     }
   }
 
-  private void killIfSilent(Process process) {
-    while (process.isAlive() && !hung) {
+  private void kill() {
+    Optional.ofNullable(own.getAndSet(null)).ifPresent(Process::destroyForcibly);
+  }
+
+  private void killIfSilent() {
+    while (own.get() != null && !hung) {
       LockSupport.parkNanos(HEARTBEAT.toNanos());
       hung = HEARTBEAT.multipliedBy(missedHeartbeats.incrementAndGet()).compareTo(maxSilence) > 0;
     }
-    if (hung) {
-      process.destroyForcibly();
-    }
+    kill();
   }
 
   /** If the machine runs out of memory, Linux then ends the job instead of the node. */
@@ -130,9 +155,10 @@ final class JobProcess {
   }
 
   private void write(JobOrder order, Process process) {
-    try (Writer out = process.outputWriter(StandardCharsets.UTF_8)) {
-      for (Object message = order; process.isAlive(); message = input.take()) {
-        out.write(Json.exactText(message) + "\n");
+    try {
+      Writer out = process.outputWriter(StandardCharsets.UTF_8);
+      for (String line = ORDER + Json.exactText(order); process.isAlive(); line = input.take()) {
+        out.write(line + "\n");
         out.flush();
       }
     } catch (IOException | InterruptedException e) {
@@ -142,10 +168,12 @@ final class JobProcess {
 
   /** Other lines than reports are messages of the JVM. */
   private Optional<JobProtocol.Ended> read(Process process) {
-    try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
+    try {
+      BufferedReader in = process.inputReader(StandardCharsets.UTF_8);
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         missedHeartbeats.set(0);
-        if (line.isEmpty()) {
+        reusable |= line.equals(REUSABLE);
+        if (line.isEmpty() || line.equals(REUSABLE)) {
           continue;
         }
         if (!line.startsWith("{") || !line.endsWith("}")) {
@@ -196,7 +224,7 @@ final class JobProcess {
         order, FailureKind.PROCESS_LOST, process + (hung ? " was killed, because it hung for " + maxSilence.toSeconds() + " s" : how));
   }
 
-  private static JobProtocol.Ended failed(JobOrder order, FailureKind kind, String message) {
+  static JobProtocol.Ended failed(JobOrder order, FailureKind kind, String message) {
     return new JobProtocol.Ended(order.attempt(), false, new Failure(kind, message, null));
   }
 }

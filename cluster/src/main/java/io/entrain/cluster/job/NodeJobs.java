@@ -1,8 +1,10 @@
 package io.entrain.cluster.job;
 
+import io.entrain.cluster.memory.HeapLimit;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.protocol.ShardProtocol;
+import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.security.ConfinedRoots;
@@ -11,16 +13,18 @@ import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.result.provenance.SentDirectory;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes attempts to run jobs on this node. Immutable. */
+/** Makes attempts to run jobs on this node. Thread-safe. */
 public final class NodeJobs {
   private static final Logger LOG = LoggerFactory.getLogger(NodeJobs.class);
   /** In the folder of the jobs of a data directory. Its lock keeps an attempt waiting until the one before it has ended. */
@@ -33,6 +37,7 @@ public final class NodeJobs {
   private final JobHardware hardware;
   private final Duration grace;
   private final JobLauncher launcher = JobLauncher.ofThisProcess();
+  private final KeptProcess kept = new KeptProcess(KeptProcess.MAX_IDLE_TIME);
 
   /** {@code grace}: the time that a job has to finish its loop and save a checkpoint when it is stopped. */
   public NodeJobs(ConfinedRoots roots, JobHardware hardware, Duration grace) {
@@ -67,7 +72,7 @@ public final class NodeJobs {
       // A process that joins the job locks each of its tasks instead.
       try (RunLock _ = start.joining() ? null : RunLock.acquire(folder, LockOwner.here(node, Instant.now()), LOG::warn)) {
         started.run();
-        JobProtocol.Ended ended = process.run(order, builder);
+        JobProtocol.Ended ended = follow(order, builder, start.owner(), process);
         if (process.isCancelled() && (!start.joining() || resolved.hasTasks())) {
           TaskFiles.removeAll(directory);
         } else if (!start.joining() && !ended.complete() && !resolved.hasTasks()) {
@@ -82,6 +87,21 @@ public final class NodeJobs {
       }
       return new JobProtocol.Ended(start.attempt(), false, failure);
     }
+  }
+
+  private JobProtocol.Ended follow(JobOrder order, ProcessBuilder builder, String owner, JobProcess process) {
+    KeptProcess.Use use = new KeptProcess.Use(owner, builder.command());
+    try (HeapLimit _ = HeapLimit.open(hardware.heaps().besideJobBytes())) {
+      Optional<JobProcess.Child> idle = kept.take(use);
+      return process.follow(order, idle.isPresent() ? idle.get() : JobProcess.Child.start(builder), child -> kept.keep(use, child));
+    } catch (IOException e) {
+      return JobProcess.failed(order, FailureKind.DEFECT, "the process of the job cannot be started: " + e.getMessage());
+    }
+  }
+
+  /** Ends the process that waits for another job, if there is one. Does not block. */
+  public void endIdleProcess() {
+    kept.end();
   }
 
   /** Paths in texts become relative to the root, or to the folder of their owner, so that they are also right after a fetch. */

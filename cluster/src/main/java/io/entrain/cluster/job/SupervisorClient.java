@@ -74,6 +74,10 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
     answers.add(command);
   }
 
+  JobOrder order() {
+    return order;
+  }
+
   boolean stopRequested() {
     return stopRequested;
   }

@@ -39,12 +39,13 @@ public final class ShardProtocol {
    * Runs a job. It replaces all shards that the node holds, and any other job.
    * @param attempt a number that the reports repeat
    * @param run id of the run
+   * @param owner who has submitted it
    * @param directory data directory, absolute
    * @param nodes the fixed number of nodes of the run; 0: none
    * @param joining whether another process has begun the job, so that this one starts with its tasks
    */
   public record StartJob(
-      int attempt, String run, String directory, Job job, int nodes, boolean joining, ActorRef<JobProtocol.Report> supervisor)
+      int attempt, String run, String owner, String directory, Job job, int nodes, boolean joining, ActorRef<JobProtocol.Report> supervisor)
       implements Order {}
 
   /** Asks the node to describe itself. */

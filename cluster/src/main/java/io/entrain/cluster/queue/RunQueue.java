@@ -396,7 +396,8 @@ final class RunQueue {
     Job job = entry.request().options().job();
     if (job != null) {
       JobSupervisor.Setup setup =
-          new JobSupervisor.Setup(id, directory, job, entry.request().nodes(), settings.retries(), opener, settings.node());
+          new JobSupervisor.Setup(
+              id, entry.request().owner(), directory, job, entry.request().nodes(), settings.retries(), opener, settings.node());
       return JobSupervisor.create(setup, nodes, observer);
     }
     LoadedConfig loaded = ConfigLoader.load(directory);

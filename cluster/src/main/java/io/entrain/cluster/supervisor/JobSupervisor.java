@@ -85,12 +85,14 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
    * What the supervisor needs.
    *
    * @param run id of the run
+   * @param owner who has submitted it
    * @param directory data directory, absolute
    * @param nodes fixed number of nodes; 0: none
    * @param opener opens the record of the run
    * @param node name of the node of the supervisor
    */
-  public record Setup(String run, Path directory, Job job, int nodes, RetryPolicy retries, RunSetup.RunOpener opener, String node) {}
+  public record Setup(
+      String run, String owner, Path directory, Job job, int nodes, RetryPolicy retries, RunSetup.RunOpener opener, String node) {}
 
   sealed interface Command {}
 
@@ -188,7 +190,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
         watched.put(attempt, node.manager());
         send(
             node.manager(),
-            new ShardProtocol.StartJob(attempt, setup.run, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
+            new ShardProtocol.StartJob(
+                attempt, setup.run, setup.owner, setup.directory.toString(), setup.job, setup.nodes, joining, reports));
       }
       case Effect.Unwatch(int attempt) -> getContext().unwatch(Objects.requireNonNull(watched.remove(attempt)));
       case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> send(host, command);

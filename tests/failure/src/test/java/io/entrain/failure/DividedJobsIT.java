@@ -71,6 +71,7 @@ class DividedJobsIT {
     Laptop laptop = new Laptop(folder, cluster);
     laptop.run(Laptop.FIT, "divided");
     String run = Laptop.idOf(laptop.run(Laptop.PERTURB, "divided", "-n", MANY_TRIALS, "--submit", "--nodes", "3"));
+    Patience.await("a process on node2").until(() -> cluster.events(run).contains("the job has started on node2"));
     Patience.await("three processes").until(() -> cluster.nodes().stream().allMatch(NodeProcess::hasJob));
     cluster.node(2).signalJob("KILL");
     awaitResultOfFurtherProcess(cluster.root().resolve("divided"));

@@ -169,7 +169,12 @@ final class NodeProcess implements AutoCloseable {
   }
 
   boolean hasJob() {
-    return process.children().findAny().isPresent();
+    return !jobProcesses().isEmpty();
+  }
+
+  /** Their ids. */
+  List<Long> jobProcesses() {
+    return process.children().map(ProcessHandle::pid).toList();
   }
 
   /** Sends a signal to the process of the job of this node. */

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -100,6 +101,22 @@ class SubmittedJobsIT {
     laptop.entrain("fetch", "interrupted");
     laptop.run(Laptop.FIT, "local");
     laptop.assertSameResults("interrupted", "local");
+  }
+
+  @Test
+  void shouldRunTheNextJobInTheSameProcessWithTheResultsOfANewOne(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    laptop.run(Laptop.FIT, "reused");
+    laptop.run(Laptop.PERTURB, "reused", "-n", "4", "--submit", "--wait");
+    List<Long> first = cluster.node(1).jobProcesses();
+    laptop.run(Laptop.PERTURB, "reused", "--submit", "--wait");
+    assertThat(cluster.node(1).jobProcesses()).hasSize(1).isEqualTo(first);
+    laptop.entrain("fetch", "reused", "--to", "fetched");
+    laptop.run(Laptop.PERTURB, "reused");
+    laptop.assertSameResults("fetched", "reused");
+
+    cluster.assertCompletedLikeReference(cluster.submitOn(3, 0, "shards", 2), "shards", 2);
+    assertThat(cluster.node(1).hasJob()).as("shards get the memory").isFalse();
   }
 
   /** Kills the node that trains a fit, and waits until another one has completed it. */
