@@ -82,7 +82,7 @@ final class JobLeader {
         case JobSupervisor.Lost(int process) ->
             workers.find(process).ifPresent(worker -> onEnded(worker, Failure.loss("node " + worker.node.name() + " was lost")));
         case JobSupervisor.SendFailed(Failure failure) -> onFailure(failure);
-        default -> workers.all().stream().filter(this::isOverdue).findFirst().ifPresent(this::onOverdue);
+        default -> onTick();
       }
       reconcile();
     } catch (RuntimeException e) {
@@ -292,6 +292,17 @@ final class JobLeader {
       }
     }
     release();
+  }
+
+  private void onTick() {
+    workers.all().stream().filter(this::isOverdue).findFirst().ifPresent(this::onOverdue);
+    workers.hanging(now).ifPresent(this::onHanging);
+  }
+
+  private void onHanging(JobWorker worker) {
+    worker.stop("a task hangs");
+    String message = "the process of the job on %s was stopped, because a task hung".formatted(worker.node.name());
+    onEnded(worker, new Failure(FailureKind.PROCESS_LOST, message, null));
   }
 
   private boolean isOverdue(JobWorker worker) {

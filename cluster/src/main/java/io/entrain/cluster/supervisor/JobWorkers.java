@@ -81,6 +81,14 @@ final class JobWorkers {
     return worker == first || !worker.tasks.isEmpty() || (tasks != null && !tasks.kind().isStep());
   }
 
+  /** A further process with a task that hangs, once the first one has nothing else to do and could take it. */
+  Optional<JobWorker> hanging(Duration now) {
+    TaskQueue queue = tasks;
+    return queue == null || first == null || !first.isIdle()
+        ? Optional.empty()
+        : workers.values().stream().filter(worker -> queue.hangs(worker, now)).findFirst();
+  }
+
   /** Returns why the first process must give up its node, if it must. */
   Optional<NodeProtocol.Changed> onOffer(NodeProtocol.Offer next) {
     seenOffer = next.number();

@@ -9,6 +9,7 @@ import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.job.task.TaskKind;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class TaskQueue {
   /** Time between two attempts to enter a directory that another process is working in. */
   static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
+  /** A task of a step hangs if it has taken this time, and also so many times as long as any that was completed. */
+  static final Duration MIN_HANG_TIME = Duration.ofMinutes(1);
+  static final int MIN_HANG_FACTOR = 10;
 
   private final JobProtocol.Ready call;
   private final RetryPolicy retries;
@@ -41,6 +45,9 @@ final class TaskQueue {
   private final Map<Integer, String> names = new HashMap<>();
   /** The tasks that another process was last found to be working on. */
   private final Set<Integer> occupied = new HashSet<>();
+  /** When the tasks were last handed out. */
+  private final Map<Integer, Duration> startTimes = new HashMap<>();
+  private Duration longestTime = Duration.ZERO;
   private int open;
   private int done;
 
@@ -88,6 +95,7 @@ final class TaskQueue {
       int task = choose(worker, all);
       waiting.remove(task);
       worker.tasks.add(task);
+      startTimes.put(task, now);
       worker.lastGroup = groupOf(task);
       worker.tell(new JobProtocol.RunTask(task, worker.concurrency, call.folder()));
     }
@@ -105,6 +113,16 @@ final class TaskQueue {
     return task / call.groupSize();
   }
 
+  /** Whether a task of a process seems to hang. Networks are not judged, because those of a sweep may differ in size by any factor. */
+  boolean hangs(JobWorker worker, Duration now) {
+    Duration limit = Collections.max(List.of(MIN_HANG_TIME, longestTime.multipliedBy(MIN_HANG_FACTOR)));
+    return kind().isStep() && worker.tasks.stream().anyMatch(task -> timeOf(task, now).compareTo(limit) >= 0);
+  }
+
+  private Duration timeOf(int task, Duration now) {
+    return now.minus(startTimes.getOrDefault(task, now));
+  }
+
   void onStarted(JobWorker worker, JobProtocol.TaskStarted started) {
     names.put(started.task(), started.name());
     occupied.remove(started.task());
@@ -116,6 +134,7 @@ final class TaskQueue {
     Failure failure = ended.failure();
     worker.tasks.remove(ended.task());
     if (failure == null || !failure.kind().retried()) {
+      longestTime = Collections.max(List.of(longestTime, timeOf(ended.task(), now)));
       finish(worker, ended);
       return Optional.empty();
     }

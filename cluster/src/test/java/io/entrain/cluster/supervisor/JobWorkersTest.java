@@ -105,6 +105,26 @@ class JobWorkersTest extends LedJob {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 60", "20, 200"})
+  void shouldGiveATaskThatHangsInALivingProcessToTheFirstOne(int firstTaskSeconds, int hangSeconds) {
+    runTasks(TaskKind.PARTS, 2);
+    pass(Duration.ofSeconds(firstTaskSeconds));
+    completeTask(1, 0);
+    assertThat(pass(Duration.ofSeconds(hangSeconds - firstTaskSeconds - 1))).isEmpty();
+    List<Effect> effects = pass(Duration.ofSeconds(1));
+    assertThat(effects).contains(new Effect.Tell(otherHost, new JobProtocol.Stop("a task hangs")));
+    assertThat(warnings(effects))
+        .containsExactly("the job goes on without one process: the process of the job on n2 was stopped, because a task hung");
+    assertThat(pass(Duration.ofHours(1))).contains(new Effect.Tell(host, new JobProtocol.RunTask(1, 1, "")));
+  }
+
+  @Test
+  void shouldLeaveALongTaskAloneWhileTheFirstProcessWorks() {
+    runTasks(TaskKind.PARTS, 2);
+    assertThat(pass(Duration.ofDays(1))).isEmpty();
+  }
+
   @Test
   void shouldPauseTasksThatHaveNoNode() {
     runTasks(2);
