@@ -13,6 +13,7 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /**
@@ -20,13 +21,23 @@ import java.util.List;
  * symbolic links to files elsewhere. Paths are relative to the including file.
  */
 final class ConfinedIncluder implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+  /** Files that each include the next one twice would be read more often with every level. */
+  private static final int MAX_INCLUDES = 1000;
+
   private final Path directory;
   private final List<Path> including;
+  /** The lengths of all files that were included so far, at any level. */
+  private final IntSummaryStatistics included;
 
   /**
    * @param including the files being read, outermost first; the last one contains the {@code include}
    */
   ConfinedIncluder(Path directory, List<Path> including) {
+    this(directory, including, new IntSummaryStatistics());
+  }
+
+  private ConfinedIncluder(Path directory, List<Path> including, IntSummaryStatistics included) {
+    this.included = included;
     this.directory = directory;
     this.including = List.copyOf(including);
   }
@@ -48,9 +59,15 @@ final class ConfinedIncluder implements ConfigIncluder, ConfigIncluderFile, Conf
     if (including.contains(file)) {
       throw refused(what.toString(), "includes itself");
     }
+    String text = ParameterText.read(file);
+    included.accept(text.length());
+    if (included.getCount() > MAX_INCLUDES) {
+      throw refused(what.toString(), "at most " + MAX_INCLUDES + " files can be included in all");
+    }
+    ParameterText.requireSmall(including.getFirst().toString(), "is too large with the files that it includes", included.getSum());
     List<Path> deeper = new ArrayList<>(including);
     deeper.add(file);
-    return ParameterFile.parse(ParameterText.read(file), file.getFileName().toString(), new ConfinedIncluder(directory, deeper)).root();
+    return ParameterFile.parse(text, file.getFileName().toString(), new ConfinedIncluder(directory, deeper, included)).root();
   }
 
   private void requireConfined(Path file, String what) {

@@ -66,7 +66,11 @@ public final class ParameterFile {
 
   private static Config resolved(String text, String name, ConfigIncluder includer) {
     try {
-      return parse(text, name, includer).resolve(ConfigResolveOptions.noSystem());
+      Config parsed = parse(text, name, includer);
+      if (!parsed.isResolved()) {
+        ParameterText.requireSmall(name, "is too large with its substitutions", (long) ResolvedLength.of(parsed.root()));
+      }
+      return parsed.resolve(ConfigResolveOptions.noSystem());
     } catch (com.typesafe.config.ConfigException e) {
       ConfigOrigin origin = e.origin();
       boolean here = origin != null && origin.description().startsWith(name + ": ");

@@ -27,17 +27,22 @@ final class ParameterText {
    */
   static String read(Path file) {
     try {
-      long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE;
-      if (Files.size(file) > maxBytes) {
-        throw new ConfigException(
-            "%s: is too large: this process can read %d kB of parameters; give values of single neurons as datasets (file.h5:/name), "
-                .formatted(file, maxBytes / 1000) + "or raise -Xmx");
-      }
+      requireSmall(file.toString(), "is too large", Files.size(file));
       String text = OLD_LINE_END.matcher(TextFile.readUnicode(file)).replaceAll("\n");
       requireReadable(file, text);
       return text;
     } catch (IOException e) {
       throw new ConfigException(file + ": cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Refuses parameters of a length that the heap cannot hold. {@code fault}: says what has this length. */
+  static void requireSmall(String name, String fault, long bytes) {
+    long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PER_BYTE;
+    if (bytes > maxBytes) {
+      throw new ConfigException(
+          "%s: %s: this process can read %d kB of parameters; give values of single neurons as datasets (file.h5:/name), or raise -Xmx"
+              .formatted(name, fault, maxBytes / 1000));
     }
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParameterFileTest {
   @TempDir
@@ -108,6 +109,31 @@ class ParameterFileTest {
   @Test
   void shouldResolveSubstitutionsWithinTheFile() {
     assertThat(directory.load("wid = 20 ms, learn_every = ${wid}").experiment().time().learnEveryMs()).isEqualTo(20);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a%d = ${a%d}${a%<d}", "a%d = [${a%d}, ${?a%<d}]", "b.a%d = ${b.a%d}${b.a%<d}", "a0 = ${a0}${a0}"})
+  void shouldRefuseSubstitutionsThatDoubleAValueAgainAndAgain(String line) {
+    StringBuilder text = new StringBuilder("a0 = x, b.a0 = x\n");
+    for (int level = 1; level < 60; level++) {
+      text.append(line.formatted(level, level - 1)).append('\n');
+    }
+    assertThatThrownBy(() -> directory.load(text.toString())).isInstanceOf(ConfigException.class)
+        .hasMessageContaining("is too large with its substitutions");
+  }
+
+  @Test
+  void shouldResolveManySubstitutionsThatDoNotMultiply() {
+    assertThat(directory.load("wid = 20 ms\n" + "learn_every = ${wid}\n".repeat(100)).experiment().time().learnEveryMs()).isEqualTo(20);
+  }
+
+  @Test
+  void shouldRefuseFilesThatEachIncludeTheNextTwice(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("60.conf"), "");
+    for (int level = 0; level < 60; level++) {
+      Files.writeString(folder.resolve(level + ".conf"), "include \"%d.conf\"\n".formatted(level + 1).repeat(2));
+    }
+    assertThatThrownBy(() -> ParameterFile.read(folder.resolve("0.conf"), folder)).hasMessageContaining("at most 1000 files");
   }
 
   @Test
