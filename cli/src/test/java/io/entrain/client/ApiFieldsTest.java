@@ -3,10 +3,8 @@ package io.entrain.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.entrain.cluster.node.ApiServerFactory;
+import io.entrain.cluster.control.ApiDescription;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,10 +28,8 @@ class ApiFieldsTest {
       }
     }
     Set<String> described = new TreeSet<>();
-    try (InputStream description = ApiServerFactory.class.getResourceAsStream("/io/entrain/cluster/control/openapi.json")) {
-      List<JsonNode> schemas = new ObjectMapper().readTree(description).findValues("properties");
-      schemas.forEach(schema -> schema.fieldNames().forEachRemaining(name -> described.add(".path(\"" + name + "\")")));
-    }
+    List<JsonNode> schemas = ApiDescription.create().findValues("properties");
+    schemas.forEach(schema -> schema.fieldNames().forEachRemaining(name -> described.add(".path(\"" + name + "\")")));
     assertThat(read).hasSizeGreaterThan(20).isSubsetOf(described);
   }
 }

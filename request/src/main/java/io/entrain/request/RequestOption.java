@@ -129,4 +129,28 @@ public record RequestOption(List<Field> groups, Field field) {
       throw new LinkageError(field + " must be public", e);
     }
   }
+
+  /** The options of a request that are sent to a cluster. */
+  public static List<RequestOption> sent(Request request) {
+    return of(request.getClass()).stream().filter(RequestOption::isSent).toList();
+  }
+
+  /** The type of its value in JSON, or {@code file} for a text that names a file, which a client may have to send. */
+  public String kind() {
+    return switch (field.getType().getSimpleName()) {
+      case "boolean", "Boolean" -> "boolean";
+      case "int", "Integer", "long", "Long" -> "integer";
+      case "double", "Double" -> "number";
+      case "String", "Inputs" -> "string";
+      case "List" -> "array";
+      case "Path" -> "file";
+      default -> throw new IllegalArgumentException(field + ": has a type that neither JSON nor Python knows");
+    };
+  }
+
+  /** Whether it is a time, which has a unit on the command line and is a number of seconds in JSON. */
+  public boolean isTime() {
+    Option declared = declaration();
+    return declared != null && Stream.of(declared.converter()).anyMatch(converter -> converter.getSimpleName().endsWith("Seconds"));
+  }
 }

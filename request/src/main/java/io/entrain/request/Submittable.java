@@ -43,7 +43,7 @@ public abstract sealed class Submittable extends Request
     ObjectNode options = json.deepCopy().without(KIND);
     options.removeNulls();
     Set<String> known = new TreeSet<>();
-    RequestOption.of(defaults.getClass()).stream().filter(RequestOption::isSent).forEach(option -> known.add(option.jsonPath().getFirst()));
+    RequestOption.sent(defaults).forEach(option -> known.add(option.jsonPath().getFirst()));
     options.forEachEntry((name, _) -> {
       if (!known.contains(name)) {
         throw new ConfigException(SafeText.printable(name) + ": unknown field; known fields are " + String.join(", ", known));

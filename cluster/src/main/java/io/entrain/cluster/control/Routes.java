@@ -7,13 +7,9 @@ import static akka.http.javadsl.server.Directives.pathSingleSlash;
 import static akka.http.javadsl.server.PathMatchers.segment;
 import static akka.http.javadsl.server.PathMatchers.separateOnSlashes;
 
-import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
 import io.entrain.cluster.control.ApiRequest.Body;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +26,6 @@ final class Routes {
   private final DirectoryHandlers directories;
   private final EventStreams streams;
   private final ResultsPage page;
-  private final HttpResponse description = description();
 
   Routes(ApiContext context, Authentication authentication, LocalNodeStatus localNode, MetricsPage metrics, EventStreams streams) {
     this.authentication = authentication;
@@ -65,7 +60,7 @@ final class Routes {
         path("logs", () -> request.read(() -> page.logs(request))),
         path("caller", () -> request.read(() -> authentication.describe(request))),
         path("codes", () -> request.ask(Body.NONE, _ -> authentication.code(request))),
-        path("openapi.json", () -> request.read(() -> CompletableFuture.completedFuture(description))));
+        path("openapi.json", () -> request.read(() -> CompletableFuture.completedFuture(ApiJson.response(200, ApiDescription.create())))));
   }
 
   private Route ofRun(ApiRequest request, String run) {
@@ -77,13 +72,5 @@ final class Routes {
 
   private static CompletionStage<HttpResponse> health(boolean healthy) {
     return CompletableFuture.completedFuture(ApiJson.response(healthy ? 200 : 503, Map.of("status", healthy ? "up" : "down")));
-  }
-
-  private static HttpResponse description() {
-    try (InputStream resource = Routes.class.getResourceAsStream("openapi.json")) {
-      return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, resource.readAllBytes());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

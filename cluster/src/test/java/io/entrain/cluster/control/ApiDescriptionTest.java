@@ -26,7 +26,6 @@ import io.entrain.cluster.transfer.Uploads;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -40,13 +39,13 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares {@code openapi.json} with the records that the server sends and receives. */
+/** Compares the description with the records that the server sends and receives. */
 class ApiDescriptionTest {
   private static final JsonNode DESCRIPTION = description();
 
   private static JsonNode description() {
-    try (InputStream resource = Routes.class.getResourceAsStream("openapi.json")) {
-      return new ObjectMapper().readTree(resource);
+    try {
+      return new ObjectMapper().readTree(ApiJson.line(ApiDescription.create()));
     } catch (IOException e) {
       throw new ExceptionInInitializerError(e);
     }

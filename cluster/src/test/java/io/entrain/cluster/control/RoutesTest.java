@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.security.AccessList;
@@ -13,7 +12,6 @@ import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.HostCheck;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,12 +40,14 @@ class RoutesTest {
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
   private static final AccessToken CLUSTER = AccessToken.random();
   private static final AccessToken READER = AccessToken.random();
+  private static final JsonNode API = ApiDescription.create();
   private static int port;
 
   record Operation(String method, String template, JsonNode description) {
     Set<String> parameters(String place) {
       Set<String> names = new TreeSet<>();
-      for (JsonNode parameter : description.path("parameters")) {
+      for (JsonNode given : description.path("parameters")) {
+        JsonNode parameter = given.has("$ref") ? API.at(given.get("$ref").asText().substring(1)) : given;
         if (parameter.path("in").asText().equals(place)) {
           names.add(parameter.path("name").asText());
         }
@@ -87,19 +87,17 @@ class RoutesTest {
     KIT.shutdownTestKit();
   }
 
-  static List<Operation> operations() throws IOException {
+  static List<Operation> operations() {
     List<Operation> operations = new ArrayList<>();
-    try (InputStream file = Routes.class.getResourceAsStream("openapi.json")) {
-      new ObjectMapper().readTree(file).get("paths").forEachEntry(
-          (path, methods) -> methods
-              .forEachEntry((method, description) -> operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, description))));
-    }
+    API.get("paths").forEachEntry(
+        (path, methods) -> methods
+            .forEachEntry((method, description) -> operations.add(new Operation(method.toUpperCase(Locale.ROOT), path, description))));
     return operations;
   }
 
   @ParameterizedTest
   @MethodSource("operations")
-  void shouldHaveTheDescribedMethods(Operation operation) throws IOException {
+  void shouldHaveTheDescribedMethods(Operation operation) {
     HttpResponse<String> response = new Operation("DELETE", operation.template, operation.description).send("", "", CLUSTER);
     assertThat(response.headers().firstValue("Allow").orElseThrow().split(", ")).containsExactlyInAnyOrderElementsOf(
         operations().stream().filter(other -> other.template.equals(operation.template)).map(Operation::method).toList());

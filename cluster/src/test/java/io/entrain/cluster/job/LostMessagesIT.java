@@ -109,6 +109,9 @@ class LostMessagesIT {
       fit();
       stopASweepAndControlTheCluster();
     }
+    try (Stream<Path> files = Files.walk(root)) {
+      assertThat(files).noneMatch(file -> file.getFileName().toString().startsWith("probe-"));
+    }
     assertThat(UnreliableMessages.sent()).isEmpty();
     assertThat(LossySerializer.dropped()).as("a new kind of message needs a step of this test that sends it")
         .containsExactlyInAnyOrderElementsOf(LossySerializer.kinds().stream().filter(kind -> !LOCAL_KINDS.contains(kind)).toList());
