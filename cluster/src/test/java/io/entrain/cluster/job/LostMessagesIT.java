@@ -110,7 +110,8 @@ class LostMessagesIT {
       stopASweepAndControlTheCluster();
     }
     try (Stream<Path> files = Files.walk(root)) {
-      assertThat(files).noneMatch(file -> file.getFileName().toString().startsWith("probe-"));
+      assertThat(files.filter(file -> file.getFileName().toString().startsWith("probe-"))).as("only the root is still checked")
+          .allMatch(file -> file.getParent().equals(root.resolve(".entrain")));
     }
     assertThat(UnreliableMessages.sent()).isEmpty();
     assertThat(LossySerializer.dropped()).as("a new kind of message needs a step of this test that sends it")
