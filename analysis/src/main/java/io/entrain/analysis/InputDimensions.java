@@ -25,17 +25,22 @@ public final class InputDimensions {
   public static double of(double[][] first, double[][] second) {
     DMatrixRMaj one = centred(first);
     DMatrixRMaj two = centred(second);
-    int inputs = one.numCols;
-    DMatrixRMaj covariance = new DMatrixRMaj(inputs, inputs);
+    if (one.numRows < one.numCols) {
+      // Time courses in place of directions give the same variances from a smaller matrix; along the other directions, they are 0.
+      CommonOps_DDRM.transpose(one);
+      CommonOps_DDRM.transpose(two);
+    }
+    int directions = one.numCols;
+    DMatrixRMaj covariance = new DMatrixRMaj(directions, directions);
     CommonOps_DDRM.multTransA(one, one, covariance);
-    EigenDecomposition_F64<DMatrixRMaj> eigen = DecompositionFactory_DDRM.eig(inputs, true, true);
+    EigenDecomposition_F64<DMatrixRMaj> eigen = DecompositionFactory_DDRM.eig(directions, true, true);
     if (!eigen.decompose(covariance)) {
       return Double.NaN;
     }
-    double[] variance = new double[inputs];
+    double[] variance = new double[directions];
     double total = 0;
-    Integer[] order = new Integer[inputs];
-    for (int i = 0; i < inputs; i++) {
+    Integer[] order = new Integer[directions];
+    for (int i = 0; i < directions; i++) {
       DMatrixRMaj direction = eigen.getEigenVector(i);
       variance[i] = direction == null ? 0 : covarianceAlong(direction, one, two);
       total += variance[i];
@@ -43,7 +48,7 @@ public final class InputDimensions {
     }
     Arrays.sort(order, Comparator.comparingDouble(i -> -eigen.getEigenvalue(i).getReal()));
     double reached = 0;
-    for (int count = 0; total > 0 && count < inputs; count++) {
+    for (int count = 0; total > 0 && count < directions; count++) {
       reached += variance[order[count]];
       if (reached >= SHARE * total) {
         return count + 1;

@@ -1,5 +1,6 @@
 package io.entrain.analysis;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.Arrays;
@@ -58,15 +59,11 @@ public final class TargetShapes {
     return neuron < shapes.length && shapes[neuron] != null;
   }
 
-  /** The correlation of the targets of two neurons that have one. */
-  double similarity(int one, int other) {
-    double[] a = shape(one);
-    double[] b = shape(other);
-    double sum = 0;
-    for (int row = 0; row < a.length; row++) {
-      sum += a[row] * b[row];
-    }
-    return sum;
+  /** The correlations of the target of a neuron with those of others. All must have one. */
+  double[] similarities(int neuron, int[] others) {
+    double[][] rows = new double[others.length][];
+    Arrays.setAll(rows, i -> shape(others[i]));
+    return Vectors.dots(rows, rows.length, shape(neuron));
   }
 
   /** The row in which the target of a neuron is highest; rows count on from task to task. */

@@ -8,6 +8,7 @@ import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -53,65 +54,62 @@ public record WeightSimilarity(
    */
   public static WeightSimilarity of(SynapseTable table, TargetShapes targets, IntPredicate sources, double[] rates, long seed) {
     Synapses synapses = Synapses.of(table, targets, sources);
-    int[] unchanged = IntStream.range(0, table.rows().size()).toArray();
-    double[] observed = synapses.similarities(targets, unchanged);
+    int[] byRate =
+        IntStream.range(0, table.rows().size()).filter(neuron -> sources.test(neuron) && targets.has(neuron)).boxed()
+            .sorted(Comparator.comparingDouble(neuron -> rates[neuron])).mapToInt(Integer::intValue).toArray();
+    Exchanges exchanges = Exchanges.of(synapses, targets, byRate, table.rows().size());
+    double[] observed = exchanges.unchanged();
     double[] edges = edges(observed);
     double[] weightRanks = Correlations.ranks(synapses.weights);
-    int[] exchanging =
-        IntStream.of(unchanged).filter(neuron -> sources.test(neuron) && targets.has(neuron)).boxed()
-            .sorted(Comparator.comparingDouble(neuron -> rates[neuron])).mapToInt(Integer::intValue).toArray();
     double[][] means = new double[BINS][PERMUTATIONS];
     double[] correlations = new double[PERMUTATIONS];
     Parallel.forEach(PERMUTATIONS, permutation -> {
       DrawSequence draws = RandomStream.of(seed, "exchanged-targets").sequence(0, permutation);
-      double[] permuted = synapses.similarities(targets, exchanged(unchanged, exchanging, draws));
+      double[] permuted = exchanges.drawn(draws);
       correlations[permutation] = Correlations.pearson(Correlations.ranks(permuted), weightRanks);
+      double[] ofBins = means(synapses.weights, bins(permuted, edges));
       for (int bin = 0; bin < BINS; bin++) {
-        means[bin][permutation] = mean(synapses.weights, inBin(permuted, edges, bin));
+        means[bin][permutation] = ofBins[bin];
       }
     });
-    double[] similarity = new double[BINS];
-    double[] weight = new double[BINS];
-    double[] error = new double[BINS];
-    for (int bin = 0; bin < BINS; bin++) {
-      int[] inside = inBin(observed, edges, bin);
-      similarity[bin] = mean(observed, inside);
-      weight[bin] = mean(synapses.weights, inside);
-      double centre = weight[bin];
-      double squares = IntStream.of(inside).mapToDouble(i -> synapses.weights[i] - centre).map(d -> d * d).sum();
-      error[bin] = Math.sqrt(squares / (inside.length - 1.0) / inside.length);
-    }
+    int[] bins = bins(observed, edges);
+    double[] weight = means(synapses.weights, bins);
+    double[] deviations = Vectors.of(bins.length, i -> synapses.weights[i] - weight[bins[i]]);
+    DoubleSummaryStatistics[] squares = inBins(Vectors.of(bins.length, i -> deviations[i] * deviations[i]), bins);
+    double[] error = Vectors.of(BINS, bin -> Math.sqrt(squares[bin].getSum() / (squares[bin].getCount() - 1.0) / squares[bin].getCount()));
     return new WeightSimilarity(
-        synapses.weights.length, similarity, weight, error, Arrays.stream(means).map(Range::of).toArray(Range[]::new),
+        synapses.weights.length, means(observed, bins), weight, error, Arrays.stream(means).map(Range::of).toArray(Range[]::new),
         Correlations.pearson(Correlations.ranks(observed), weightRanks), Range.of(correlations));
   }
 
-  /** The neuron whose target each neuron has after those with neighbouring rates have exchanged theirs. */
-  private static int[] exchanged(int[] unchanged, int[] byRate, DrawSequence draws) {
-    int[] targetOf = unchanged.clone();
-    for (int first = 0; first < byRate.length; first += EXCHANGING) {
-      int count = Math.min(EXCHANGING, byRate.length - first);
-      int[] order = draws.nextPermutation(count);
-      for (int i = 0; i < count; i++) {
-        targetOf[byRate[first + i]] = unchanged[byRate[first + order[i]]];
-      }
-    }
-    return targetOf;
-  }
-
+  /** The least similarity in each bin but the first. */
   private static double[] edges(double[] similarities) {
     Quantiles quantiles = Quantiles.of(similarities);
-    double[] edges = new double[BINS + 1];
-    Arrays.setAll(edges, i -> i == 0 ? Double.NEGATIVE_INFINITY : i == BINS ? Double.POSITIVE_INFINITY : quantiles.at((double) i / BINS));
-    return edges;
+    return Vectors.of(BINS - 1, i -> quantiles.at((i + 1.0) / BINS));
   }
 
-  private static int[] inBin(double[] values, double[] edges, int bin) {
-    return IntStream.range(0, values.length).filter(i -> values[i] >= edges[bin] && values[i] < edges[bin + 1]).toArray();
+  private static int[] bins(double[] similarities, double[] edges) {
+    int[] bins = new int[similarities.length];
+    for (double edge : edges) {
+      for (int i = 0; i < bins.length; i++) {
+        bins[i] += similarities[i] >= edge ? 1 : 0;
+      }
+    }
+    return bins;
   }
 
-  private static double mean(double[] values, int[] chosen) {
-    return IntStream.of(chosen).mapToDouble(i -> values[i]).average().orElse(Double.NaN);
+  private static DoubleSummaryStatistics[] inBins(double[] values, int[] bins) {
+    DoubleSummaryStatistics[] inBins = new DoubleSummaryStatistics[BINS];
+    Arrays.setAll(inBins, _ -> new DoubleSummaryStatistics());
+    for (int i = 0; i < values.length; i++) {
+      inBins[bins[i]].accept(values[i]);
+    }
+    return inBins;
+  }
+
+  /** The mean in each bin; NaN if it is empty. */
+  private static double[] means(double[] values, int[] bins) {
+    return Arrays.stream(inBins(values, bins)).mapToDouble(bin -> bin.getSum() / bin.getCount()).toArray();
   }
 
   /** Synapses between neurons with targets. */
@@ -137,10 +135,48 @@ public record WeightSimilarity(
           IntStream.of(chosen).map(i -> onto[i]).toArray(),
           IntStream.of(chosen).mapToDouble(i -> table.weights().get(all[i])).toArray());
     }
+  }
 
-    /** {@code targetOf}: the neuron whose target each presynaptic neuron has. */
-    double[] similarities(TargetShapes targets, int[] targetOf) {
-      return IntStream.range(0, from.length).mapToDouble(i -> targets.similarity(targetOf[from[i]], onto[i])).toArray();
+  /**
+   * The similarities that exchanges can give the synapses. The presynaptic neurons, in the order of their rates, form groups of
+   * {@value #EXCHANGING}, so there are fewer of these similarities than all permutations would compute.
+   *
+   * @param places the place of the presynaptic neuron of each synapse in this order
+   * @param possible for each synapse, its similarity with the target of each neuron in that group
+   */
+  private record Exchanges(int sources, int[] places, double[][] possible) {
+    static Exchanges of(Synapses synapses, TargetShapes targets, int[] byRate, int neurons) {
+      int[] placeOf = new int[neurons];
+      for (int place = 0; place < byRate.length; place++) {
+        placeOf[byRate[place]] = place;
+      }
+      int[] places = Vectors.select(placeOf, synapses.from);
+      double[][] possible = new double[places.length][];
+      Parallel.forEach(places.length, synapse -> {
+        int first = places[synapse] / EXCHANGING * EXCHANGING;
+        int[] group = Arrays.copyOfRange(byRate, first, Math.min(first + EXCHANGING, byRate.length));
+        possible[synapse] = targets.similarities(synapses.onto[synapse], group);
+      });
+      return new Exchanges(byRate.length, places, possible);
+    }
+
+    /** The similarity of each synapse if all neurons keep their targets. */
+    double[] unchanged() {
+      return Vectors.of(places.length, synapse -> possible[synapse][places[synapse] % EXCHANGING]);
+    }
+
+    /** The same after a random permutation of the targets in each group. */
+    double[] drawn(DrawSequence draws) {
+      int[] partner = new int[sources];
+      for (int first = 0; first < sources; first += EXCHANGING) {
+        int[] order = draws.nextPermutation(Math.min(EXCHANGING, sources - first));
+        System.arraycopy(order, 0, partner, first, order.length);
+      }
+      double[] similarities = new double[places.length];
+      for (int synapse = 0; synapse < places.length; synapse++) {
+        similarities[synapse] = possible[synapse][partner[places[synapse]]];
+      }
+      return similarities;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,19 @@ class InputDimensionsTest {
   @Test
   void shouldCountThePatternsThatTheInputsFollow() {
     assertThat(InputDimensions.of(activity(3, 0, 2), activity(3, 0, 3))).isEqualTo(3);
+  }
+
+  /** Inputs that never fire add no dimension, but they make the inputs outnumber the rows. */
+  @Test
+  void shouldCountTheSameWithMoreInputsThanRows() {
+    double[][] first = activity(12, 2, 2);
+    double[][] second = activity(12, 2, 3);
+    assertThat(InputDimensions.of(withSilentInputs(first), withSilentInputs(second))).isEqualTo(InputDimensions.of(first, second))
+        .isBetween(6.0, 12.0);
+  }
+
+  private static double[][] withSilentInputs(double[][] activity) {
+    return Arrays.stream(activity).map(row -> Arrays.copyOf(row, ROWS + 1)).toArray(double[][]::new);
   }
 
   @Test
