@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The bytes of a chunked dataset. Reads one slab at a time: a contiguous part of the dataset, assembled from chunks. If memory allows, a
@@ -62,7 +63,7 @@ final class ChunkedBytes implements DatasetBytes {
       steps[axis] = step;
       step = Math.multiplyExact(step, grid.shape()[axis]);
     }
-    slabAxis = (int) Arrays.stream(steps).takeWhile(bytes -> bytes > maxSlabBytes).count();
+    slabAxis = (int) IntStream.range(0, axes - 1).takeWhile(axis -> steps[axis] > maxSlabBytes || layout.chunk()[axis] == 1).count();
   }
 
   @Override
@@ -85,7 +86,7 @@ final class ChunkedBytes implements DatasetBytes {
     slab = new byte[0];
     locateSlab(at);
     slab = new byte[(int) ((end[slabAxis] - first[slabAxis]) * steps[slabAxis])];
-    fill.ifPresent(value -> value.fill(ByteBuffer.wrap(slab)));
+    fill.filter(FillValue::userDefined).ifPresent(value -> value.fill(ByteBuffer.wrap(slab)));
     long[] position = new long[first.length];
     Arrays.setAll(position, axis -> first[axis] / grid.chunk()[axis]);
     int axis;

@@ -38,12 +38,27 @@ public final class Hdf5Writer {
   private final Map<String, WritableGroup> groups = new LinkedHashMap<>();
   private final List<StreamedDataset> referring = new ArrayList<>();
   private final WritableGroupImpl root = new WritableGroupImpl(null, "");
+  private boolean compressed;
+
+  /**
+   * A part of a {@link #sparse} dataset.
+   *
+   * @param start the indices of its first element, which are multiples of the size of a chunk
+   * @param values an array with all of its elements in C order, including any beyond the edges of the dataset
+   */
+  public record Chunk(long[] start, Object values) {}
 
   public Hdf5Writer(FileHeader header) {
     groups.put("", root);
     attribute("/", FileHeader.FORMAT_VERSION, header.formatVersion());
     attribute("/", FileHeader.INDEX_BASE, header.indexBase());
     attribute("/", FileHeader.PARAMETERS_DIGEST, header.parametersDigest());
+  }
+
+  /** Compresses the large datasets of the file whose first part shrinks to half its size. The others stay contiguous. */
+  public Hdf5Writer compressed() {
+    compressed = true;
+    return this;
   }
 
   /** Adds a dataset in C order. Without a shape, it is one-dimensional. It may be empty. */
@@ -87,6 +102,16 @@ public final class Hdf5Writer {
    */
   public Hdf5Writer blocks(String name, ElementType type, long[] shape, int count, IntFunction<Object> block) {
     return numbers(name, new NumberBlocks(type, shape.clone(), count, block));
+  }
+
+  /**
+   * Adds a compressed dataset of which only some chunks are stored. All other elements are 0.
+   *
+   * @param extents the size of a chunk in each dimension
+   * @param chunks at least one, in C order
+   */
+  public Hdf5Writer sparse(String name, ElementType type, long[] shape, int[] extents, List<Chunk> chunks) {
+    return put(name, StreamedDataset.ofChunks(last(name), type.stored(), shape.clone(), extents.clone(), chunks));
   }
 
   /**
@@ -222,6 +247,9 @@ public final class Hdf5Writer {
   }
 
   private void writeTo(FileChannel channel) throws IOException {
+    if (compressed) {
+      datasets.values().forEach(StreamedDataset::allowCompression);
+    }
     SuperblockV2V3 superblock = new SuperblockV2V3();
     HdfFileChannel file = new HdfFileChannel(channel, superblock);
     root.write(file, WritableHdfFile.ROOT_GROUP_ADDRESS);
