@@ -51,7 +51,7 @@ public record SplitPsths(float[][][] modelHz, float[][][] heldOutHz, float[][][]
 
   /** Replaces the file in a data directory, and returns it. */
   public Path write(Path directory, String parametersDigest, WeightsId weights) {
-    Hdf5Writer writer = weights.addTo(new Hdf5Writer(FileHeader.current(parametersDigest)));
+    Hdf5Writer writer = weights.addTo(new Hdf5Writer(FileHeader.current(parametersDigest)).compressed());
     for (int table = 0; table < DATASETS.size(); table++) {
       writer.array(DATASETS.get(table), tables().get(table)).unit(DATASETS.get(table), "Hz");
     }

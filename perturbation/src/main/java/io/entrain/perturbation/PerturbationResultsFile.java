@@ -207,7 +207,7 @@ public final class PerturbationResultsFile {
     List<TaskEffects> tasks = results.tasks();
     List<GroupCounts> others = results.groups().getFirst().tasks();
     Recovery recovery = results.recovery();
-    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest()));
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest())).compressed();
     int neurons = results.networkNeurons();
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
     if (!recovery.draws().isEmpty()) {

@@ -115,7 +115,7 @@ public record ConvertedRecording(
   }
 
   private void write(Path file, String targets, List<float[]> learned) {
-    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(""))
+    Hdf5Writer writer = new Hdf5Writer(FileHeader.current("")).compressed()
         .attribute("/", TARGETS, targets)
         .attribute("/", START, timing.startS())
         .attribute("/", BIN, timing.binWidthS());

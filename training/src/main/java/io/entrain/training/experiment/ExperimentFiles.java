@@ -149,7 +149,7 @@ public final class ExperimentFiles {
   }
 
   /**
-   * Writes the plastic synapses with their initial weights, by postsynaptic neuron.
+   * Writes the plastic synapses with their initial weights, by postsynaptic neuron. Lists of inputs are compressed if they repeat.
    *
    * @param shared empty if no neurons have the same plastic inputs
    */
@@ -158,7 +158,8 @@ public final class ExperimentFiles {
         .write(
             table,
             header,
-            writer -> shared.ifPresent(inputs -> writer.ints(GROUP, inputs.groups()).attribute(GROUP, COVARIANCES, inputs.covariances())));
+            writer -> shared
+                .ifPresent(inputs -> writer.compressed().ints(GROUP, inputs.groups()).attribute(GROUP, COVARIANCES, inputs.covariances())));
   }
 
   /**
@@ -228,7 +229,7 @@ public final class ExperimentFiles {
 
   /** Writes the penalty on changes of the plastic weights between neurons of the network. */
   public void writeChangePenalty(ChangePenalty penalty) {
-    ChangePenaltyFile.add(new Hdf5Writer(header), penalty).write(path(CHANGE_PENALTY));
+    ChangePenaltyFile.add(new Hdf5Writer(header).compressed(), penalty).write(path(CHANGE_PENALTY));
   }
 
   /** Reads the penalty on changes of the plastic weights; null if there is none. */
@@ -337,7 +338,7 @@ public final class ExperimentFiles {
     int rows = tables.getFirst().rows().length;
     long[] shape = {tables.size(), rows, tables.getFirst().neurons().size()};
     Hdf5Writer writer =
-        new Hdf5Writer(header)
+        new Hdf5Writer(header).compressed()
             .blocks(
                 dataset, ElementType.of(config.numerics().state()), shape, tables.size() * rows,
                 i -> tables.get(i / rows).rows()[i % rows].array());

@@ -82,7 +82,7 @@ public final class SpikeFile {
   }
 
   private Hdf5Writer header() {
-    Hdf5Writer writer = origin.weights().addTo(new Hdf5Writer(FileHeader.current(origin.parametersDigest())))
+    Hdf5Writer writer = origin.weights().addTo(new Hdf5Writer(FileHeader.current(origin.parametersDigest())).compressed())
         .attribute("/", SpikeDatasets.COUNT, log.chosen().length)
         .attribute("/", "trials", origin.trials())
         .attribute("/", "tasks", origin.balances().size())

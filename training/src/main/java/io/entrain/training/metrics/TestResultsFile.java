@@ -91,7 +91,7 @@ public final class TestResultsFile {
    */
   public static void write(Path file, TestResults results) {
     List<Task> tasks = results.tasks();
-    Hdf5Writer writer = results.weightsId().addTo(new Hdf5Writer(FileHeader.current(results.parametersDigest())))
+    Hdf5Writer writer = results.weightsId().addTo(new Hdf5Writer(FileHeader.current(results.parametersDigest())).compressed())
         .attribute("/", "trials", results.trials())
         .attribute("/", "tasks", tasks.size())
         .attribute("/", "steps", results.timing().steps())
