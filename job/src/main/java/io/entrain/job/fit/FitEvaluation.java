@@ -175,6 +175,9 @@ record FitEvaluation(
     Provenance before = ProvenanceFile.read(directory.path());
     Checkpoint selected = design.training().toLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
     Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), WeightsId.of(newest).digest(), maxLoops);
+    if (before.selection() == null || before.selection().lastLoop() != newest.loop()) { // a repeated fit deletes nothing
+      store.keepOnly(selected.loop());
+    }
     Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
     ProvenanceFile.replace(provenance, directory.path());
     return provenance;

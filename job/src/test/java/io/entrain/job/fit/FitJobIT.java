@@ -12,6 +12,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.files.Directories;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.hdf5.Hdf5File;
@@ -278,6 +279,14 @@ class FitJobIT {
     assertEqualTo(temporary.resolve("undisturbed"), expected, fit(new FitSpec()));
     assertThat(pilotRuns).hasValue(all - 2);
     assertSweepHasTheSameTargets();
+  }
+
+  @Test
+  void shouldKeepOnlyTheCheckpointThatItScoresWhenItIsTrainedOn() {
+    fit(network(), SPEC.withLoops(4), JobListener.NONE);
+    fit(network(), SPEC, JobListener.NONE);
+    assertThat(Directories.names(network())).filteredOn(name -> name.contains("ckpt"))
+        .containsExactlyInAnyOrder("ckpt12.json", "ckpt-best.json", "P-ckpt12.h5", "wpWeightIn-ckpt12.h5");
   }
 
   @Test

@@ -144,6 +144,20 @@ final class CheckpointCatalog {
     }
   }
 
+  /** See {@link CheckpointStore#keepOnly}. The mark moves first, so that it never names a checkpoint that is missing. */
+  void keepOnly(int loop) {
+    List<Manifest> all = own();
+    Manifest kept = named(new RestorePoint.Loop(loop), _ -> {}).getFirst();
+    if (best(_ -> {}).filter(best -> best.loop() != loop).isPresent()) {
+      directory.markBest(new BestMark(kept.id(), effectiveEpoch(0)));
+    }
+    for (Manifest manifest : all) {
+      if (manifest.loop() != loop && manifest.loop() != all.getFirst().loop()) {
+        directory.delete(manifest.id());
+      }
+    }
+  }
+
   /** Text for messages that lists the checkpoints that do not match a restore point. */
   String describeOthers(RestorePoint point) {
     Optional<Integer> named =

@@ -168,6 +168,14 @@ public final class CheckpointStore {
     catalog.prune(catalog.effectiveEpoch(id.epoch()));
   }
 
+  /**
+   * Deletes all checkpoints of these parameters except that of one loop and the newest one, from which training continues. If one was
+   * marked as the best, that of the loop takes the mark. Must not be called during training.
+   */
+  public void keepOnly(int loop) {
+    catalog.keepOnly(loop);
+  }
+
   /** All checkpoints of these parameters with an intact manifest, newest first; one per loop. */
   public List<Checkpoint> list() {
     return catalog.ownLoops().stream().map(Manifest::checkpoint).toList();

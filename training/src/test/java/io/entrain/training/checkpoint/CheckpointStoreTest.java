@@ -134,6 +134,19 @@ class CheckpointStoreTest {
   }
 
   @Test
+  void shouldKeepOnlyTheChosenCheckpointAndTheNewest() throws IOException {
+    save(10);
+    store.markBest(new CheckpointId(10, 0));
+    save(20, 30);
+    store.keepOnly(10);
+    assertThat(store.list()).extracting(Checkpoint::loop).containsExactly(30, 10);
+    assertThat(load(new RestorePoint.Best()).isAfter(10)).isTrue();
+    store.keepOnly(30);
+    assertThat(files()).containsExactly("P-ckpt30.h5", "ckpt-best.json", "ckpt30.json", "wpWeightIn-ckpt30.h5");
+    assertThat(load(new RestorePoint.Best()).isAfter(30)).isTrue();
+  }
+
+  @Test
   void shouldStateTheSizeOfCheckpointsAndWhichIsTheBest() throws IOException {
     save(10);
     store.markBest(new CheckpointId(10, 0));
