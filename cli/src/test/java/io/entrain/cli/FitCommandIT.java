@@ -10,6 +10,7 @@ import io.entrain.PerturbationEffect;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.files.Directories;
 import io.entrain.recordings.conversion.ExampleSession;
 import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.verdict.EffectVerdict;
@@ -45,6 +46,8 @@ class FitCommandIT {
     Matcher summary = SUMMARY.matcher(run.out());
     assertThat(summary.find()).as(run.out()).isTrue();
     assertThat(Double.parseDouble(summary.group(1))).isBetween(65.0, 110.0);
+    assertThat(Directories.names(directory.resolve("network"))).noneMatch(name -> name.startsWith("test-"));
+    assertThat(CommandRun.of("plot", directory.resolve("network")).code()).isZero();
     assertThat(directory.resolve("network/test-psth-task2.pdf")).isNotEmptyFile();
     assertThat(run.out()).contains("PSTH", "Denoised baseline", "Little is left to explain", "Connectivity check: passed")
         .containsPattern("The network is about as good as its baseline: [+-]\\d\\.\\d \u00b1 \\d\\.\\d points");

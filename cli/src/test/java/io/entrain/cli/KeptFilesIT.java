@@ -115,8 +115,8 @@ class KeptFilesIT {
         "train @net -n 2 -t 1 --checkpoint-loops 1")) {
       run(start, line);
     }
-    // Figures and tables that the fit has written are left out, so that the other commands add them.
-    Directories.names(start.resolve("fit")).stream().filter(name -> name.startsWith("test-") || name.endsWith(".svg"))
+    // Figures that the fit has drawn are left out, so that the other commands add them.
+    Directories.names(start.resolve("fit")).stream().filter(name -> name.endsWith(".svg"))
         .forEach(name -> Directories.remove(start.resolve("fit").resolve(name)));
     Set<String> before = contents(start).keySet();
     for (Request request : Stream.concat(QUICK.stream(), SLOW.stream()).toList()) {

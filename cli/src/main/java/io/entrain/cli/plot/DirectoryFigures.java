@@ -2,7 +2,6 @@ package io.entrain.cli.plot;
 
 import io.entrain.Figures;
 import io.entrain.cli.resources.ResourceFile;
-import io.entrain.comparison.ComparedRates;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.result.Attachment;
@@ -55,7 +54,7 @@ public final class DirectoryFigures implements Figures {
       TestFigures figures = new TestFigures(tested, neurons);
       files.addAll(figures.all(directory));
       if (tested.recordedRates() && neurons == null) {
-        files.add(Attachment.figure(() -> figures.typicalNeurons(ComparedRates.heldOut(directory, tested).orElse(null))));
+        files.add(figures.typicalNeurons(directory));
       }
     }
     files.addAll(learningCurve(directory, tested));
@@ -100,19 +99,8 @@ public final class DirectoryFigures implements Figures {
     return FigureFiles.write(files, directory, format);
   }
 
-  /** Draws those figures of a fit that need not wait for the comparison with the recording. */
-  public static void drawBeforeComparison(TestResults results, Path directory, Format format) {
-    List<Attachment> files = new ArrayList<>(learningCurve(directory, results));
-    files.addAll(new TestFigures(results, null).withoutPsths());
-    FigureFiles.write(files, directory, format);
-  }
-
-  /** Draws the other figures of the test of a fit, which show the held-out trials. Returns that of typical neurons. */
-  public static Path drawAfterComparison(TestResults results, Path directory, Format format) {
-    TestFigures figures = new TestFigures(results, null);
-    ComparedRates heldOut = ComparedRates.heldOut(directory, results).orElse(null);
-    List<Attachment> files = new ArrayList<>(List.of(Attachment.figure(() -> figures.typicalNeurons(heldOut))));
-    files.addAll(figures.psths(heldOut));
-    return FigureFiles.write(files, directory, format).getFirst();
+  /** Draws the figure to which the result of a fit points. */
+  public static Path drawTypicalNeurons(TestResults results, Path directory, Format format) {
+    return FigureFiles.write(List.of(new TestFigures(results, null).typicalNeurons(directory)), directory, format).getFirst();
   }
 }

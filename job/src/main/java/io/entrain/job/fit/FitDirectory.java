@@ -84,7 +84,7 @@ public final class FitDirectory {
     }
     CheckpointStore.requireOwnData(directory);
     check.require(
-        directory, ResultFiles.TRAINING, ResultFiles.TEST, ResultFiles.spikes(SpikeFormat.SONATA.fileName()), ResultFiles.TEST_FIGURES,
+        directory, ResultFiles.TRAINING, ResultFiles.TEST, ResultFiles.spikes(SpikeFormat.SONATA.fileName()),
         ResultFiles.COMPARISON, ResultFiles.COMPARISON_NOTES, ResultFiles.FIT);
   }
 

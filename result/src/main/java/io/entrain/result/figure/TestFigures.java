@@ -23,7 +23,6 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The figures of a test, each with the table of its data. */
@@ -53,11 +52,6 @@ public final class TestFigures {
 
   /** All files of the test in a data directory. */
   public List<Attachment> all(Path directory) {
-    return Stream.concat(withoutPsths().stream(), psths(ComparedRates.heldOut(directory, results).orElse(null)).stream()).toList();
-  }
-
-  /** The files that do not show held-out trials, so that a fit can draw them during its comparison. */
-  public List<Attachment> withoutPsths() {
     List<Attachment> files = new ArrayList<>();
     for (int index = 0; index < results.tasks().size(); index++) {
       int task = index;
@@ -80,11 +74,12 @@ public final class TestFigures {
       files.add(Attachment.figure(() -> NetworkFigures.fit(results)));
       files.addAll(ScoreTables.of(results));
     }
+    files.addAll(psths(ComparedRates.heldOut(directory, results).orElse(null)));
     return files;
   }
 
   /** {@code heldOut}: null if the test was not compared with held-out trials. */
-  public List<Attachment> psths(@Nullable ComparedRates heldOut) {
+  private List<Attachment> psths(@Nullable ComparedRates heldOut) {
     List<Attachment> files = new ArrayList<>();
     for (int task = 0; task < results.tasks().size(); task++) {
       NeuronFigures of = new NeuronFigures(results, heldOut, task);
@@ -99,7 +94,11 @@ public final class TestFigures {
   }
 
   /** Recorded and model rates of neurons that are neither the best nor the worst fitted ones, in the first conditions. */
-  public Figure typicalNeurons(@Nullable ComparedRates heldOut) {
+  public Attachment typicalNeurons(Path directory) {
+    return Attachment.figure(() -> typicalNeuronsWith(ComparedRates.heldOut(directory, results).orElse(null)));
+  }
+
+  private Figure typicalNeuronsWith(@Nullable ComparedRates heldOut) {
     int all = results.tasks().size();
     int tasks = Math.min(MAX_TYPICAL_CONDITIONS, all);
     int[] ranked = results.overview().shown().length > 0 ? drawn : SmoothedRates.bestFirst(results, drawn);
@@ -114,7 +113,7 @@ public final class TestFigures {
     }
     Grid grid = Grid.of(tasks, TYPICAL_ROW_PT, List.of(), panels);
     return Figure.of("typical-neurons", "Recorded and model rates of typical neurons", "parameters " + results.parametersDigest(), grid)
-        .withCaptions(all > tasks ? List.of(tasks + " of " + all + " conditions; the figures test-psth show all") : List.of());
+        .withCaptions(all > tasks ? List.of(tasks + " of " + all + " conditions; 'entrain plot' draws all") : List.of());
   }
 
   /** Takes from the areas in turn the neuron that is nearest to the middle of its ranking. The order of the ranking is kept. */

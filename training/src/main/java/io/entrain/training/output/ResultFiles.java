@@ -83,7 +83,7 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   /** What only the evaluation of a fit writes. */
   public static final ResultFiles FIT =
-      NONE.file("fit.json", json("checkpoint_loop", "verdict")).figures("typical-neurons", "learning-curve");
+      NONE.file("fit.json", json("checkpoint_loop", "verdict")).figures("typical-neurons");
 
   public static final ResultFiles FOLD = NONE.file("fold-score.json", json("format_version", "score"));
 
