@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 from unittest import mock
 
+import h5py
 import numpy as np
 
 import entrain_client as entrain
@@ -151,6 +152,20 @@ class ExperimentTest(unittest.TestCase):
         self.assertEqual(set(sweep.state), {"complete"})
         best = entrain.open(sweep.network[np.argmax(sweep.explained)])
         np.testing.assert_array_equal(best.targets()[0], self.currents.astype(np.float32))
+
+    def test_compresses_arrays_so_that_h5py_reads_them(self) -> None:
+        parameters: "dict[str, Any]" = {**PARAMETERS, "LX": 200, "stim_on": 0, "stim_off": 100, "stimulus.args.sig": 0}
+        net = entrain.open(Path(self.folder.name) / "compressed", **parameters)
+        rates_hz, firing = np.zeros((10, 200)), np.arange(1, 200, 2)
+        rates_hz[firing % 10, firing] = firing
+        file = Path(self.folder.name) / "inputs.npy"
+        np.save(file, rates_hz)
+        net.init(feedforward_rates=str(file))
+        with h5py.File(net.directory / "rateX.h5") as inputs, h5py.File(net.directory / "X_stim.h5") as stimulus:
+            np.testing.assert_array_equal(inputs["rateX"][0], np.repeat(rates_hz, 100, axis=0))
+            self.assertEqual(inputs["rateX"].id.get_num_chunks(), len(firing))
+            self.assertEqual(stimulus["X_stim"].compression, "gzip")
+        np.testing.assert_array_equal(net.stimulus(), np.zeros((1, 1000, 64)))
 
     def test_keeps_a_parameter_file_of_the_user(self) -> None:
         file = Path(self.folder.name) / "own" / "entrain.conf"

@@ -2,7 +2,7 @@ package io.entrain.analysis;
 
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.simulation.NetworkModel;
-import io.entrain.network.NeuronTable;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.metrics.ResponseSums;
 import java.util.Arrays;
 
@@ -20,7 +20,7 @@ public record MeanActivity(double[][] rates, double[][] traces) {
    * @param spikes those of all neurons from the beginning of each trial
    * @param feedForwardRates given rates of the feed-forward neurons, Hz
    */
-  public static MeanActivity of(NetworkModel model, ResponseSums spikes, NeuronTable feedForwardRates) {
+  public static MeanActivity of(NetworkModel model, ResponseSums spikes, SparseRates feedForwardRates) {
     TimeConfig time = model.time();
     int neurons = model.neurons();
     int before = spikes.rowsBefore();
@@ -29,9 +29,9 @@ public record MeanActivity(double[][] rates, double[][] traces) {
     int steps = time.learningInterval();
     int last = Math.min(time.targetRows() * steps, time.steps() - time.stimOffStep());
     for (int step = 0; model.feedForward() > 0 && step < last; step++) {
-      for (int neuron = 0; neuron < model.feedForward(); neuron++) {
-        rates[before + step / steps][neurons + neuron] +=
-            feedForwardRates.rows()[step / time.feedForwardInterval()].get(neuron) / (1000 * steps);
+      SparseRates.Row inputs = feedForwardRates.rows()[step / time.feedForwardInterval()];
+      for (int i = 0; i < inputs.neurons().length; i++) {
+        rates[before + step / steps][neurons + inputs.neurons()[i]] += inputs.ratesHz().get(i) / (1000 * steps);
       }
     }
     double[][] traces = filter(rates, model.constants().synapses().tauPlasMs(), time.learnEveryMs());

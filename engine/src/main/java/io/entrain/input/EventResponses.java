@@ -138,8 +138,12 @@ public final class EventResponses implements FeedForwardRates {
 
   static void require(boolean valid, String message) {
     if (!valid) {
-      throw new ConfigException("feedforward_rates.args: " + message);
+      throw refusal(message);
     }
+  }
+
+  private static ConfigException refusal(String message) {
+    return new ConfigException("feedforward_rates.args: " + message);
   }
 
   @Override
@@ -221,9 +225,9 @@ public final class EventResponses implements FeedForwardRates {
 
   private double time(int event, int task) {
     double[] times = eventsMs.get(event);
-    require(
-        times.length == 1 || task < times.length,
-        "event %d has %d times: there is a condition %d".formatted(event + 1, times.length, task + 1));
+    if (times.length != 1 && task >= times.length) {
+      throw refusal("event %d has %d times: there is a condition %d".formatted(event + 1, times.length, task + 1));
+    }
     return times[times.length == 1 ? 0 : task];
   }
 }

@@ -12,7 +12,7 @@ public interface FeedForwardRates {
    */
   void draw(int neuron, double[] rows);
 
-  /** Whether {@link #draw(int, int, double[])} gives other rates for other tasks. If so, the rates need memory for each task. */
+  /** Whether {@link #draw(int, int, double[])} gives other rates for other tasks. If so, those that are not 0 need memory for each task. */
   default boolean differsBetweenTasks() {
     return false;
   }

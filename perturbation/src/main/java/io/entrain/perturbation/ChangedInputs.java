@@ -1,10 +1,10 @@
 package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.network.NeuronTable;
 import io.entrain.recordings.RecordedTrials;
+import io.entrain.training.experiment.SparseRates;
+import io.entrain.training.experiment.SparseRates.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -149,28 +149,26 @@ final class ChangedInputs {
    * @param learned the rates in the learned trials: a table for each task, or one for all
    * @param rowMs time between two rows
    */
-  List<NeuronTable> of(List<NeuronTable> learned, double rowMs) {
-    IntFunction<NeuronTable> own = task -> learned.get(Math.min(task, learned.size() - 1));
+  List<SparseRates> of(List<SparseRates> learned, double rowMs) {
+    IntFunction<SparseRates> own = task -> learned.get(Math.min(task, learned.size() - 1));
     return switch (change) {
       case InputChange.Shift shift ->
           IntStream.range(0, tasks).mapToObj(task -> shifted(shift, task, own.apply(task), rowMs)).toList();
       case InputChange.Strength strength ->
           IntStream.range(0, tasks).mapToObj(task -> weakened(strength, task, own.apply(task), rowMs)).toList();
-      case InputChange.Mix mix -> Collections.nCopies(tasks, mixed(learned, shares(mix)));
+      case InputChange.Mix mix -> Collections.nCopies(tasks, SparseRates.mixture(learned, shares(mix)));
     };
   }
 
   /** As {@link #of}, for neurons that fire at most one pulse in a trial. A pulse moves or changes its height, but keeps its duration. */
-  List<NeuronTable> ofPulses(List<NeuronTable> learned, double rowMs) {
+  List<SparseRates> ofPulses(List<SparseRates> learned, double rowMs) {
     return change instanceof InputChange.Mix
         ? of(learned, rowMs)
         : IntStream.range(0, tasks).mapToObj(task -> changedPulses(task, learned.get(task), rowMs)).toList();
   }
 
-  private NeuronTable changedPulses(int task, NeuronTable rates, double rowMs) {
-    int neurons = rates.neurons().size();
-    RealArray[] rows = Arrays.stream(rates.rows()).map(row -> RealArray.allocate(row.precision(), neurons)).toArray(RealArray[]::new);
-    IntStream.range(0, neurons).forEach(neuron -> {
+  private SparseRates changedPulses(int task, SparseRates rates, double rowMs) {
+    return SparseRates.ofColumns(rates.neurons(), rates.rows().length, rates.precision(), (rows, neuron) -> {
       int first = IntStream.range(0, rows.length).filter(row -> rates.get(row, neuron) > 0).findFirst().orElse(0);
       int later = first > 0 && change instanceof InputChange.Shift(String event, double laterMs) && first + 1 > eventMs(event, task) / rowMs
           ? rows(laterMs, rowMs)
@@ -180,41 +178,40 @@ final class ChangedInputs {
               ? strength
               : 1;
       for (int row = Math.max(0, later); row < rows.length + Math.min(0, later); row++) {
-        rows[row].set(neuron, factor * rates.get(row - later, neuron));
+        rows[row] = factor * rates.get(row - later, neuron);
       }
     });
-    return new NeuronTable(rates.neurons(), rows);
   }
 
-  private NeuronTable shifted(InputChange.Shift shift, int task, NeuronTable rates, double rowMs) {
-    RealArray[] learned = rates.rows();
+  private SparseRates shifted(InputChange.Shift shift, int task, SparseRates rates, double rowMs) {
+    Row[] learned = rates.rows();
     double eventMs = eventMs(shift.event(), task);
     int first = Math.clamp(rows(eventMs, rowMs), 1, learned.length);
     int later = rows(shift.laterMs(), rowMs);
-    RealArray waiting = before(learned, first, previousMs(eventMs, task), rowMs);
-    RealArray last = mean(learned, learned.length - rows(KNOWN_MS, rowMs), learned.length);
-    return new NeuronTable(rates.neurons(), IntStream.range(0, learned.length).mapToObj(row -> {
+    Row waiting = before(rates, first, previousMs(eventMs, task), rowMs);
+    Row last = mean(rates, learned.length - rows(KNOWN_MS, rowMs), learned.length);
+    return new SparseRates(rates.neurons(), IntStream.range(0, learned.length).mapToObj(row -> {
       if (row < first + later) {
         return row < first ? learned[row] : waiting;
       }
       return row - later < learned.length ? learned[row - later] : last;
-    }).toArray(RealArray[]::new));
+    }).toArray(Row[]::new));
   }
 
-  private NeuronTable weakened(InputChange.Strength strength, int task, NeuronTable rates, double rowMs) {
+  private SparseRates weakened(InputChange.Strength strength, int task, SparseRates rates, double rowMs) {
     double eventMs = eventMs(strength.event(), task);
     int first = rows(eventMs, rowMs);
     int end = Math.min(rates.rows().length, rows(nextMs(eventMs, task), rowMs));
-    RealArray[] rows = rates.rows().clone();
-    RealArray before = before(rows, first, previousMs(eventMs, task), rowMs);
+    Row[] rows = rates.rows().clone();
+    Row before = before(rates, first, previousMs(eventMs, task), rowMs);
     for (int row = first; row < end; row++) {
-      rows[row] = sum(List.of(rows[row], before), new double[] {strength.strength(), 1 - strength.strength()});
+      rows[row] = rates.weightedSum(List.of(rows[row], before), strength.strength(), 1 - strength.strength());
     }
-    return new NeuronTable(rates.neurons(), rows);
+    return new SparseRates(rates.neurons(), rows);
   }
 
   /** The mean rates before the first row of an event, but after the previous event. */
-  private static RealArray before(RealArray[] rates, int first, double previousMs, double rowMs) {
+  private static Row before(SparseRates rates, int first, double previousMs, double rowMs) {
     int quiet = Math.max(rows(previousMs, rowMs), first - rows(KNOWN_MS, rowMs));
     return mean(rates, Math.min(quiet, first - 1), first);
   }
@@ -223,27 +220,8 @@ final class ChangedInputs {
     return (int) Math.rint(ms / rowMs);
   }
 
-  private static NeuronTable mixed(List<NeuronTable> learned, double[] shares) {
-    int rows = learned.getFirst().rows().length;
-    return new NeuronTable(
-        learned.getFirst().neurons(),
-        IntStream.range(0, rows).mapToObj(row -> sum(learned.stream().map(table -> table.rows()[row]).toList(), shares))
-            .toArray(RealArray[]::new));
-  }
-
-  private static RealArray mean(RealArray[] rows, int from, int end) {
+  private static Row mean(SparseRates rates, int from, int end) {
     int first = Math.max(0, from);
-    return sum(Arrays.asList(rows).subList(first, end), Vectors.of(end - first, _ -> 1.0 / (end - first)));
-  }
-
-  /** Weighted sum. Rates do not become negative, also if an event is stronger than the learned one. */
-  private static RealArray sum(List<RealArray> rows, double[] weights) {
-    double[] sum = new double[rows.getFirst().length()];
-    for (int row = 0; row < weights.length; row++) {
-      for (int i = 0; weights[row] != 0 && i < sum.length; i++) {
-        sum[i] += weights[row] * rows.get(row).get(i);
-      }
-    }
-    return RealArray.copyOf(rows.getFirst().precision(), Arrays.stream(sum).map(rate -> Math.max(0, rate)).toArray(), sum.length);
+    return rates.weightedSum(Arrays.asList(rates.rows()).subList(first, end), Vectors.of(end - first, _ -> 1.0 / (end - first)));
   }
 }

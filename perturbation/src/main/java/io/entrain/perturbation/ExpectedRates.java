@@ -4,6 +4,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.SparseRates;
 import java.util.List;
 
 /**
@@ -22,8 +23,9 @@ public record ExpectedRates(List<NeuronTable> tasks, double rowMs, double fromMs
     List<NeuronTable> rates = files.readRates();
     if (choice.change() instanceof InputChange change) {
       ChangedInputs inputs = new ChangedInputs(change, Math.max(1, rates.size()), time.trainDurationMs(), files.recordedTrials());
-      return new ExpectedRates(
-          rates.isEmpty() ? rates : inputs.of(rates, time.learnEveryMs()), time.learnEveryMs(), inputs.beginMs());
+      List<SparseRates> changed =
+          rates.isEmpty() ? List.of() : inputs.of(rates.stream().map(SparseRates::of).toList(), time.learnEveryMs());
+      return new ExpectedRates(changed.stream().map(SparseRates::toTable).toList(), time.learnEveryMs(), inputs.beginMs());
     }
     return new ExpectedRates(rates, time.learnEveryMs(), choice.fromMs() == null ? 0 : Math.max(0, choice.fromMs()));
   }

@@ -8,7 +8,6 @@ import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.files.Directories;
-import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.recordings.SessionPart;
@@ -19,6 +18,7 @@ import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.InputBalance;
@@ -249,7 +249,7 @@ public final class PerturbationRunner {
    * @param feedForwardRates those of each task; empty: they are unchanged
    * @param neurons the change to some neurons; null: none
    */
-  private record Change(List<NeuronTable> feedForwardRates, @Nullable NeuronPerturbation neurons) {}
+  private record Change(List<SparseRates> feedForwardRates, @Nullable NeuronPerturbation neurons) {}
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
   private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {

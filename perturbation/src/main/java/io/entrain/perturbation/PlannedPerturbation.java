@@ -5,10 +5,8 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.input.EventPulses;
-import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.GroupEffect.Kind;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.random.DrawSequence;
@@ -17,6 +15,7 @@ import io.entrain.recordings.RecordedTrials;
 import io.entrain.training.experiment.ChoosableNeurons;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.HiddenNeurons;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
@@ -154,7 +153,7 @@ record PlannedPerturbation(
   }
 
   /** The changed rates of the feed-forward neurons in each task; empty if they are not changed. */
-  List<NeuronTable> feedForwardRates(Experiment experiment) {
+  List<SparseRates> feedForwardRates(Experiment experiment) {
     return inputs.map(changed -> {
       TimeConfig time = experiment.config().time();
       return EventPulses.areInputsOf(experiment.config())
@@ -187,15 +186,20 @@ record PlannedPerturbation(
       return true;
     }
     double tolerance = keepsTime(experiment) ? MAX_PULSE_DIFFERENCE : 0;
-    for (int input = 0; input < experiment.config().population().feedForward(); input++) {
+    int inputs = experiment.config().population().feedForward();
+    List<double[]> sumsOfTasks = new ArrayList<>();
+    for (TaskTables task : experiment.tasks()) {
+      SparseRates.Row[] rows = task.feedForwardRates().rows();
+      double[] sums = new double[inputs];
+      for (int row = time.feedForwardRow(last + 1); row < rows.length; row++) {
+        rows[row].addTo(sums, 1);
+      }
+      sumsOfTasks.add(sums);
+    }
+    for (int input = 0; input < inputs; input++) {
       DoubleSummaryStatistics totals = new DoubleSummaryStatistics();
-      for (TaskTables task : experiment.tasks()) {
-        RealArray[] rows = task.feedForwardRates().rows();
-        double total = 0;
-        for (int row = time.feedForwardRow(last + 1); row < rows.length; row++) {
-          total += rows[row].get(input);
-        }
-        totals.accept(total);
+      for (double[] sums : sumsOfTasks) {
+        totals.accept(sums[input]);
       }
       if (totals.getMax() - totals.getMin() > tolerance * totals.getMax()) {
         return true;

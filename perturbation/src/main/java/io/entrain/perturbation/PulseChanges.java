@@ -2,10 +2,10 @@ package io.entrain.perturbation;
 
 import io.entrain.config.TimeConfig;
 import io.entrain.input.EventPulses;
-import io.entrain.network.NeuronTable;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.training.experiment.EventIntervals;
 import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskTables;
 import java.util.List;
 import java.util.Locale;
@@ -17,12 +17,12 @@ public final class PulseChanges {
   private PulseChanges() {}
 
   /** The changed rates of the feed-forward neurons in each task. {@code controls}: the network without its stimulated tasks. */
-  public static List<NeuronTable> rates(Experiment controls, InputChange change, RecordedTrials learned) {
+  public static List<SparseRates> rates(Experiment controls, InputChange change, RecordedTrials learned) {
     double durationMs = controls.config().time().trainDurationMs();
     return rates(controls, new ChangedInputs(change, controls.tasks().size(), durationMs, Optional.of(learned)));
   }
 
-  static List<NeuronTable> rates(Experiment controls, ChangedInputs inputs) {
+  static List<SparseRates> rates(Experiment controls, ChangedInputs inputs) {
     TimeConfig time = controls.config().time();
     return inputs.ofPulses(controls.tasks().stream().map(TaskTables::feedForwardRates).toList(), time.feedForwardInterval() * time.dtMs());
   }

@@ -11,6 +11,7 @@ import io.entrain.network.NeuronTable;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.recordings.SmoothingKernel;
+import io.entrain.training.experiment.SparseRates;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,18 +29,18 @@ class ChangedInputsTest {
               List.of("side = left, light = 1", "side = right, light = 1"), "cue", -200, SmoothingKernel.parse("none"),
               Map.of("cue", new double[] {200, 200}, "go", new double[] {600, 600}), new double[0]));
 
-  private static List<NeuronTable> tables(double[]... tasks) {
+  private static List<SparseRates> tables(double[]... tasks) {
     return Arrays.stream(tasks)
         .map(
             rows -> new NeuronTable(
                 new NeuronRange(0, 1),
                 Arrays.stream(rows).mapToObj(row -> RealArray.copyOf(Precision.FLOAT64, new double[] {row}, 1))
                     .toArray(RealArray[]::new)))
-        .toList();
+        .map(SparseRates::of).toList();
   }
 
   private static double[] rates(String kind, String change, double[]... tasks) {
-    List<NeuronTable> learned = tables(tasks);
+    List<SparseRates> learned = tables(tasks);
     ChangedInputs inputs = new ChangedInputs((InputChange) Change.parse(kind, change), tasks.length, 1000, TRIALS);
     return IntStream.range(0, 10).mapToDouble(row -> inputs.of(learned, 100).getFirst().get(row, 0)).toArray();
   }
@@ -111,7 +112,7 @@ class ChangedInputsTest {
   }
 
   private static double[] pulse(String kind, String change, double[] rows) {
-    NeuronTable changed =
+    SparseRates changed =
         new ChangedInputs((InputChange) Change.parse(kind, change), 1, 1000, TRIALS).ofPulses(tables(rows), 100).getFirst();
     return IntStream.range(0, 10).mapToDouble(row -> changed.get(row, 0)).toArray();
   }

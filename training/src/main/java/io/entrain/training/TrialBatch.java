@@ -2,9 +2,9 @@ package io.entrain.training;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.simulation.NeuronPerturbation;
-import io.entrain.network.NeuronTable;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskTables;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param feedForwardRates those of each task, in place of the experiment's; empty: none are changed
  */
 public record TrialBatch(
-    String stream, boolean antithetic, List<Trial> trials, @Nullable NeuronPerturbation perturbation, List<NeuronTable> feedForwardRates) {
+    String stream, boolean antithetic, List<Trial> trials, @Nullable NeuronPerturbation perturbation, List<SparseRates> feedForwardRates) {
   /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
   public static final int PAIR_DISTANCE = 2;
 

@@ -12,6 +12,14 @@ public sealed interface RealArray {
   /** Stores a number, rounded to the precision of the array. */
   void set(int index, double value);
 
+  /** Sets all numbers to 0. */
+  default void clear() {
+    switch (this) {
+      case Float32(float[] singles) -> Arrays.fill(singles, 0);
+      case Float64(double[] doubles) -> Arrays.fill(doubles, 0);
+    }
+  }
+
   Precision precision();
 
   /** The underlying {@code float[]} or {@code double[]}. */

@@ -5,7 +5,9 @@ import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.data.RateTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.TaskTables;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Sets the initial weights from tonic inputs, so that an untrained network already rests at the rates with which its trials begin. Without
@@ -48,10 +50,9 @@ final class TonicWeights {
 
   /** The rate of a feed-forward neuron if it is the same at all times and in all tasks; otherwise 0. */
   private static double tonicHz(Experiment network, int input) {
-    double firstHz = network.tasks().getFirst().feedForwardRates().rows()[0].get(input);
-    boolean tonic = firstHz > 0
-        && network.tasks().stream().flatMap(task -> Arrays.stream(task.feedForwardRates().rows()))
-            .allMatch(row -> row.get(input) == firstHz);
+    double firstHz = network.tasks().getFirst().feedForwardRates().get(0, input);
+    boolean tonic = firstHz > 0 && network.tasks().stream().map(TaskTables::feedForwardRates)
+        .allMatch(rates -> IntStream.range(0, rates.rows().length).allMatch(row -> rates.get(row, input) == firstHz));
     return tonic ? firstHz : 0;
   }
 

@@ -50,7 +50,7 @@ public final class EventInputs {
 
   private static final int MAX_TILES = 1000;
 
-  /** The table of their rates grows with the duration of all tasks. Beyond this one, there are fewer. */
+  /** Training takes longer with each of them, and with the duration of all tasks. Beyond this duration, there are fewer. */
   private static final double LONG_MS = 30_000;
   private static final int MAX_LONG_TILES = 600;
 

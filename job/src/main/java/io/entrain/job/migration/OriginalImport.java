@@ -27,6 +27,7 @@ import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.SharedInputs;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskStimulus;
 import io.entrain.training.initialisation.InitialPass;
 import io.entrain.training.initialisation.SharedInitialisation;
@@ -192,7 +193,7 @@ public final class OriginalImport {
       throw new ConfigException(
           "%s: X_stim.jld2 has %d conditions, and utarg.jld2 has %d: must be as many".formatted(source, stimulus.size(), targets.size()));
     }
-    List<NeuronTable> rates = config.population().feedForward() > 0 ? tables.feedForwardRates() : List.of();
+    List<SparseRates> rates = config.population().feedForward() > 0 ? tables.feedForwardRates() : List.of();
     InitialActivity activity = InitialPass.run(config, constants, staticSynapses, threads);
     if (lowerTargets) {
       MeanRate meanRate = new MeanRate(config, activity);

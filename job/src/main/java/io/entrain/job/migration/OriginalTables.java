@@ -9,6 +9,7 @@ import io.entrain.hdf5.NumericDataset;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
+import io.entrain.training.experiment.SparseRates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -126,8 +127,9 @@ final class OriginalTables {
   }
 
   /** The rates of the feed-forward neurons, Hz. The file has the probability of a spike in one step. */
-  List<NeuronTable> feedForwardRates() {
-    return series("rateX", config.time().feedForwardRows(), "train_duration / dt", feedForward, 1000 / config.time().dtMs());
+  List<SparseRates> feedForwardRates() {
+    return series("rateX", config.time().feedForwardRows(), "train_duration / dt", feedForward, 1000 / config.time().dtMs()).stream()
+        .map(SparseRates::of).toList();
   }
 
   /** Reads tables that Julia stores neuron by neuron; one for each task, unless there are only two dimensions. */

@@ -98,7 +98,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     List<TaskStimulus> stimulus = simulated
         ? readStimulus(config, files, plugins, range)
         : Collections.nCopies(targets.size(), new TaskStimulus.Stored(NeuronTable.empty(range)));
-    List<NeuronTable> rates = files.readFeedForwardRates();
+    List<SparseRates> rates = files.readFeedForwardRates();
     requireSameTasks(files, ExperimentFiles.STIMULUS, stimulus, targets);
     requireUsable(files, plasticSynapses, targets);
     if (rates.size() != 1) {
@@ -158,7 +158,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     TargetCurrents currents = plan.currents(config, plugins, constants, activity, new ArrayList<>());
     List<NeuronTable> targets = generator.targets("targets", currents, tasks);
     TargetRowsCheck.requireNumbers(targets, plan, config.generators().targets().plugin());
-    List<NeuronTable> rates = generator.feedForwardRates(FeedForwardPlan.generated(), tasks);
+    List<SparseRates> rates = generator.feedForwardRates(FeedForwardPlan.generated(), tasks);
     return of(config, constants, staticSynapses, plasticSynapses, null, taskTables(stimulus, targets, rates, List.of()));
   }
 
@@ -187,10 +187,10 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
    * stimulated have the stimulus of their undisturbed task.
    */
   public static List<TaskTables> taskTables(
-      List<TaskStimulus> stimulus, List<NeuronTable> targets, List<NeuronTable> feedForwardRates, List<Stimulation> stimulations) {
+      List<TaskStimulus> stimulus, List<NeuronTable> targets, List<SparseRates> feedForwardRates, List<Stimulation> stimulations) {
     List<TaskTables> tasks = new ArrayList<>();
     for (int task = 0; task < targets.size(); task++) {
-      NeuronTable rates = feedForwardRates.get(feedForwardRates.size() == 1 ? 0 : task);
+      SparseRates rates = feedForwardRates.get(feedForwardRates.size() == 1 ? 0 : task);
       Optional<Stimulation> stimulation = Stimulation.in(stimulations, task);
       tasks
           .add(new TaskTables(stimulus.get(stimulation.map(Stimulation::undisturbed).orElse(task)), targets.get(task), rates, stimulation));
@@ -300,7 +300,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     List<LongUnaryOperator> inputs = new ArrayList<>();
     tasks.forEach(task -> inputs.add(task.stimulus()::digest));
     if (model.plasticSynapses().rows().from() == 0) {
-      tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(row -> ExperimentDigest.of(row, rates)));
+      tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(rates::digest));
       ChangePenalty penalty = model.changePenalty();
       if (penalty != null) {
         // A factor of 1 adds nothing, so that networks that were stored without one keep their digest.

@@ -274,16 +274,19 @@ public final class ExperimentFiles {
   }
 
   /** Writes the rates of the feed-forward neurons, with {@code feedForwardRows} rows: a table for each task, or one for all. */
-  public void writeFeedForwardRates(List<NeuronTable> rates) {
-    writeTables(FEED_FORWARD_RATES, "rateX", rates, "Hz", _ -> {});
+  public void writeFeedForwardRates(List<SparseRates> rates) {
+    InputRatesFile.add(new Hdf5Writer(header), rates).write(path(FEED_FORWARD_RATES));
   }
 
   /** Reads the rates of the feed-forward neurons: a table for each task, or one for all. If there are no such neurons, it is empty. */
-  List<NeuronTable> readFeedForwardRates() {
-    NeuronRange neurons = new NeuronRange(0, config.population().feedForward());
-    return neurons.size() == 0
-        ? List.of(NeuronTable.empty(neurons))
-        : readTables(FEED_FORWARD_RATES, "rateX", config.time().feedForwardRows(), neurons.size(), neurons);
+  List<SparseRates> readFeedForwardRates() {
+    int neurons = config.population().feedForward();
+    if (neurons == 0) {
+      return List.of(SparseRates.NONE);
+    }
+    try (Hdf5File file = open(path(FEED_FORWARD_RATES), config.digest())) {
+      return InputRatesFile.read(tables(file, InputRatesFile.DATASET, config.time().feedForwardRows(), neurons), config.numerics().state());
+    }
   }
 
   private SynapseFiles staticSynapses() {
@@ -377,21 +380,11 @@ public final class ExperimentFiles {
    * @param rows expected number of rows per task
    */
   List<NeuronTable> readRows(String name, String dataset, int rows, NeuronRange range) {
-    return readTables(name, dataset, rows, config.population().neurons(), range);
-  }
-
-  private List<NeuronTable> readTables(String name, String dataset, int rows, int neurons, NeuronRange range) {
+    int neurons = config.population().neurons();
     try (Hdf5File file = open(path(name), config.digest())) {
-      NumericDataset table = file.dataset(dataset);
-      long[] shape = table.shape();
-      if (shape.length != 3 || shape[0] < 1 || shape[1] != rows || shape[2] != neurons) {
-        throw new DataFileException(
-            path(name),
-            "dataset " + dataset + " has the shape " + Arrays.toString(shape),
-            "must be conditions x " + rows + " x " + neurons + "; run init again");
-      }
+      NumericDataset table = tables(file, dataset, rows, neurons);
       List<NeuronTable> tables = new ArrayList<>();
-      for (int task = 0; task < shape[0]; task++) {
+      for (int task = 0; task < table.shape()[0]; task++) {
         RealArray[] values = new RealArray[rows];
         for (int row = 0; row < rows; row++) {
           values[row] = RealArray.allocate(config.numerics().state(), range.size());
@@ -401,6 +394,18 @@ public final class ExperimentFiles {
       }
       return tables;
     }
+  }
+
+  /** Opens a dataset that must have a table of this size for each task. */
+  private static NumericDataset tables(Hdf5File file, String dataset, int rows, int neurons) {
+    NumericDataset tables = file.dataset(dataset);
+    long[] shape = tables.shape();
+    if (shape.length != 3 || shape[0] < 1 || shape[1] != rows || shape[2] != neurons) {
+      throw new DataFileException(
+          file.path(), "dataset " + dataset + " has the shape " + Arrays.toString(shape),
+          "must be conditions x " + rows + " x " + neurons + "; run init again");
+    }
+    return tables;
   }
 
   /**

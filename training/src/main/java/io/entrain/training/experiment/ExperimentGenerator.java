@@ -124,7 +124,7 @@ public final class ExperimentGenerator {
    *
    * @throws ConfigException if a plugin generates a rate that is not a number, is negative, or exceeds one spike per step
    */
-  public List<NeuronTable> feedForwardRates(FeedForwardPlan plan, int tasks) {
+  public List<SparseRates> feedForwardRates(FeedForwardPlan plan, int tasks) {
     if (plan.recording().isEmpty()) {
       PluginConfig plugin = config.generators().feedForwardRates();
       FeedForwardRates rates = plugins.load(FeedForwardRates.class, plugin, config, plugin);
@@ -137,9 +137,9 @@ public final class ExperimentGenerator {
         .toList();
   }
 
-  private NeuronTable feedForwardRates(int task, TableWriter.Generator rates) {
-    NeuronRange neurons = new NeuronRange(0, config.population().feedForward());
-    return TableWriter.draw(rates, task, config.time().feedForwardRows(), neurons, precision, () -> {});
+  private SparseRates feedForwardRates(int task, TableWriter.Generator rates) {
+    return SparseRates.ofColumns(
+        config.population().feedForward(), config.time().feedForwardRows(), precision, (rows, neuron) -> rates.draw(task, neuron, rows));
   }
 
   /** Refuses rates at which a neuron cannot fire. */

@@ -50,6 +50,8 @@ public final class RandomTrialInputs implements TrialInputs {
   /** Probability of a spike of each feed-forward neuron in a step that uses row {@code probabilitiesRow} of their rates. */
   private final UniformLimits probabilities;
 
+  /** The rates of all feed-forward neurons in that row, if some of them are 0. */
+  private final RealArray ratesOfRow;
   /** Null if feed-forward neurons fire Poisson spikes. */
   private final @Nullable RegularSpikes regular;
 
@@ -112,13 +114,14 @@ public final class RandomTrialInputs implements TrialInputs {
     time = config.time();
     probabilityPerHz = config.time().dtMs() / 1000;
     probabilities = new UniformLimits(firing.length, probabilityPerHz);
+    ratesOfRow = RealArray.allocate(config.numerics().state(), firing.length);
     regular = config.dynamics().learning().feedForwardFiring() == FeedForwardFiring.REGULAR ? regularSpikes() : null;
   }
 
   private RegularSpikes regularSpikes() {
     double[] phases = new double[firing.length];
     uniforms.draw(trial, 0, phases);
-    return new RegularSpikes(time, tables.activeInputs().get(), phases);
+    return new RegularSpikes(time, tables.feedForwardRates(), phases);
   }
 
   private static NeuronPerturbation stimulating(ExperimentConfig config, Stimulation stimulation, boolean training) {
@@ -250,7 +253,7 @@ public final class RandomTrialInputs implements TrialInputs {
     }
     int row = time.feedForwardRow(step);
     if (row != probabilitiesRow) {
-      probabilities.setRates(tables.feedForwardRates().rows()[row]);
+      probabilities.setRates(tables.feedForwardRates().rows()[row].dense(ratesOfRow));
       probabilitiesRow = row;
     }
     return uniforms.drawBelow(probabilities, trial, step, firing);
@@ -268,9 +271,7 @@ public final class RandomTrialInputs implements TrialInputs {
 
   @Override
   public void expectedSpikes(int step, double[] expected) {
-    RealArray rates = tables.feedForwardRates().rows()[time.feedForwardRow(step)];
-    for (int i = 0; i < expected.length; i++) {
-      expected[i] = rates.get(i) * probabilityPerHz;
-    }
+    Arrays.fill(expected, 0);
+    tables.feedForwardRates().rows()[time.feedForwardRow(step)].addTo(expected, probabilityPerHz);
   }
 }

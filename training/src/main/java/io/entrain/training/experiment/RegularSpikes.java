@@ -1,7 +1,7 @@
 package io.entrain.training.experiment;
 
 import io.entrain.config.TimeConfig;
-import java.util.List;
+import io.entrain.engine.linalg.RealArray;
 
 /**
  * Regular spikes of the feed-forward neurons in one trial. The phase of a neuron begins at a random number from [0, 1) and grows with the
@@ -10,11 +10,11 @@ import java.util.List;
  */
 final class RegularSpikes {
   private final TimeConfig time;
-  private final List<ActiveInputs> rows;
+  private final SparseRates rates;
   private final double[] initialPhases;
   private final double[] phases;
 
-  /** The neurons with a rate above 0 in {@link #row}, and by how much the phase of each grows in a step. */
+  /** The neurons that have a rate in {@link #row}, and by how much the phase of each grows in a step. */
   private int[] active = {};
   private final double[] increments;
 
@@ -23,9 +23,9 @@ final class RegularSpikes {
   private int lastStepOfRow;
   private int lastStep = Integer.MAX_VALUE;
 
-  RegularSpikes(TimeConfig time, List<ActiveInputs> rows, double[] initialPhases) {
+  RegularSpikes(TimeConfig time, SparseRates rates, double[] initialPhases) {
     this.time = time;
-    this.rows = rows;
+    this.rates = rates;
     interval = time.feedForwardInterval();
     this.initialPhases = initialPhases;
     phases = new double[initialPhases.length];
@@ -53,11 +53,11 @@ final class RegularSpikes {
   private void selectRow(int next, int until) {
     lastStepOfRow = until;
     row = next;
-    active = rows.get(row).neurons();
-    double[] ratesHz = rows.get(row).ratesHz();
+    active = rates.rows()[row].neurons();
+    RealArray ratesHz = rates.rows()[row].ratesHz();
     for (int i = 0; i < active.length; i++) {
-      double increment = ratesHz[i] * time.dtMs() / 1000;
-      increments[i] = increment < 1 ? increment : 1;
+      double increment = ratesHz.get(i) * time.dtMs() / 1000;
+      increments[i] = increment > 0 ? Math.min(increment, 1) : 0;
     }
   }
 

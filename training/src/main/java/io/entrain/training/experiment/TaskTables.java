@@ -1,12 +1,9 @@
 package io.entrain.training.experiment;
 
-import io.entrain.engine.parallel.Lazy;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.recordings.Stimulation;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -16,44 +13,38 @@ import java.util.stream.IntStream;
  * @param feedForwardRates rates of the feed-forward neurons in Hz, with the rows of {@link io.entrain.config.TimeConfig#feedForwardRow}
  * @param stimulation neurons that were stimulated in the recording, and are held at their targets or get a current; empty: none
  * @param trialCurrents the currents that vary between trials, of all neurons and in double precision; empty: none
- * @param activeInputs the rates above 0 in each row of the feed-forward rates. Most neurons are silent in a row
  */
 public record TaskTables(
-    TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation,
-    Optional<TrialCurrents> trialCurrents, Supplier<List<ActiveInputs>> activeInputs) {
-  private TaskTables(
-      TaskStimulus stimulus, NeuronTable targets, NeuronTable rates, Optional<Stimulation> stimulation, Optional<TrialCurrents> currents) {
-    this(stimulus, targets, rates, stimulation, currents, new Lazy<>(() -> ActiveInputs.of(rates)));
-  }
-
+    TaskStimulus stimulus, NeuronTable targets, SparseRates feedForwardRates, Optional<Stimulation> stimulation,
+    Optional<TrialCurrents> trialCurrents) {
   /** A task without trial currents. */
-  public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates, Optional<Stimulation> stimulation) {
+  public TaskTables(TaskStimulus stimulus, NeuronTable targets, SparseRates feedForwardRates, Optional<Stimulation> stimulation) {
     this(stimulus, targets, feedForwardRates, stimulation, Optional.empty());
   }
 
   /** A task in which no neurons are held. */
-  public TaskTables(TaskStimulus stimulus, NeuronTable targets, NeuronTable feedForwardRates) {
+  public TaskTables(TaskStimulus stimulus, NeuronTable targets, SparseRates feedForwardRates) {
     this(stimulus, targets, feedForwardRates, Optional.empty());
   }
 
   /** The same task with other rates of the feed-forward neurons. */
-  public TaskTables with(NeuronTable rates) {
+  public TaskTables with(SparseRates rates) {
     return new TaskTables(stimulus, targets, rates, stimulation, trialCurrents);
   }
 
   /** The same task with trial currents. */
   public TaskTables with(TrialCurrents currents) {
-    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents), activeInputs);
+    return new TaskTables(stimulus, targets, feedForwardRates, stimulation, Optional.of(currents));
   }
 
   /** The same task with another description of its stimulation. */
   public TaskTables with(Stimulation other) {
-    return new TaskTables(stimulus, targets, feedForwardRates, Optional.of(other), trialCurrents, activeInputs);
+    return new TaskTables(stimulus, targets, feedForwardRates, Optional.of(other), trialCurrents);
   }
 
   /** The same task with other targets. */
   public TaskTables withTargets(NeuronTable others) {
-    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents, activeInputs);
+    return new TaskTables(stimulus, others, feedForwardRates, stimulation, trialCurrents);
   }
 
   /** Whether a neuron is held at its target or driven for a part of the trial, so that its own synaptic current need not follow it. */

@@ -82,16 +82,11 @@ public final class VariedTrials {
     for (int event = 0; event < longer.length; event++) {
       laterMs[event] = (event == 0 ? 0 : laterMs[event - 1]) + longer[event] * config.time().learnEveryMs();
     }
-    NeuronTable usual = controls.get(task).feedForwardRates();
-    RealArray[] rates = emptyLike(usual);
-    double[] ratesHz = new double[rates.length];
-    for (int neuron = 0; neuron < usual.neurons().size(); neuron++) {
-      pulses.draw(task, neuron, laterMs, ratesHz);
-      for (int row = 0; row < rates.length; row++) {
-        rates[row].set(neuron, ratesHz[row]);
-      }
-    }
-    return controls.get(task).with(new NeuronTable(usual.neurons(), rates)).withTargets(shiftedTargets(task, longer));
+    SparseRates usual = controls.get(task).feedForwardRates();
+    SparseRates rates = SparseRates
+        .ofColumns(
+            usual.neurons(), usual.rows().length, usual.precision(), (ratesHz, neuron) -> pulses.draw(task, neuron, laterMs, ratesHz));
+    return controls.get(task).with(rates).withTargets(shiftedTargets(task, longer));
   }
 
   /**
@@ -125,7 +120,7 @@ public final class VariedTrials {
     for (int neuron = firstHidden; neuron < targets.neurons().to(); neuron++) {
       restoreVariance(targets, neuron, own.targets(), other.targets(), share);
     }
-    return own.with(weightedMean(own.feedForwardRates(), other.feedForwardRates(), share)).withTargets(targets);
+    return own.with(SparseRates.mixture(List.of(own.feedForwardRates(), other.feedForwardRates()), 1 - share, share)).withTargets(targets);
   }
 
   /**

@@ -25,6 +25,7 @@ import io.entrain.training.experiment.FeedForwardPlan;
 import io.entrain.training.experiment.HiddenNeurons;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.SharedInputs;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TargetPlan;
 import io.entrain.training.experiment.TargetRowsCheck;
 import io.entrain.training.experiment.TaskStimulus;
@@ -129,7 +130,7 @@ public final class ExperimentInitializer {
     if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {
       notes.add(ExperimentFiles.DRAWN_STIMULUS);
     }
-    List<NeuronTable> feedForwardRates = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
+    List<SparseRates> feedForwardRates = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
     if (feedForwardRates.size() > 1) {
       feedForwardRates = Stimulation.completed(feedForwardRates, stimulations);
     }

@@ -15,6 +15,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.experiment.RandomTrialInputs;
+import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskStimulus;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.CurrentStatistics;
@@ -74,7 +75,8 @@ public final class InitialPass {
   /** The initial potentials and the noise of the initial pass. There is no stimulus. */
   static TrialInputs inputs(ExperimentConfig config, NeuronConstants constants, int trial) {
     NeuronTable nothing = NeuronTable.empty(new NeuronRange(0, constants.neurons()));
-    return new RandomTrialInputs(config, constants, "initial", trial, new TaskTables(new TaskStimulus.Stored(nothing), nothing, nothing));
+    return new RandomTrialInputs(
+        config, constants, "initial", trial, new TaskTables(new TaskStimulus.Stored(nothing), nothing, SparseRates.NONE));
   }
 
   /** Summarises the measurements of the whole network. The result does not depend on its division into shards. */

@@ -22,7 +22,7 @@ class RegularSpikesTest {
   private static RegularSpikes spikes(double phase) {
     RealArray[] rows =
         DoubleStream.of(130, 0, 410).mapToObj(hz -> RealArray.copyOf(Precision.FLOAT32, new double[] {hz}, 1)).toArray(RealArray[]::new);
-    return new RegularSpikes(TIME, ActiveInputs.of(new NeuronTable(new NeuronRange(0, 1), rows)), new double[] {phase});
+    return new RegularSpikes(TIME, SparseRates.of(new NeuronTable(new NeuronRange(0, 1), rows)), new double[] {phase});
   }
 
   private static int[] steps(RegularSpikes spikes, int first, int last) {
