@@ -41,7 +41,7 @@ rem COMMAND is the first argument, or the one after --debug. The others are not 
 set "COMMAND=%~1"
 if "%COMMAND%"=="--debug" set "COMMAND=%~2"
 rem These commands simulate. The others only read, print or draw, and must start quickly.
-for %%c in (quickstart fit cross-validate plan init import train test perturb sweep analyse analyze compare shell verify devices node) do (
+for %%c in (quickstart fit cross-validate plan init import train test perturb sweep analyse analyze compare shell verify devices node engine) do (
   if "%COMMAND%"=="%%c" (
     set "COLLECTOR=-XX:+UseParallelGC"
     set "PROFILE=@%OPTIONS%"
@@ -51,6 +51,8 @@ rem Checksums, encryption and large recordings are fast only with the second com
 for %%c in (submit fetch convert inspect) do if "%COMMAND%"=="%%c" set "PROFILE=-XX:+TieredCompilation"
 rem A node returns unused heap to its job. If it runs out of memory, it must exit, so that its supervisor can restart it.
 if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystemGC -XX:+ExitOnOutOfMemoryError"
+rem The process in which Python runs its commands returns unused heap while it waits for the next one.
+if "%COMMAND%"=="engine" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystemGC"
 rem The JVM does not start with two garbage collectors.
 for %%o in (%ENTRAIN_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "COLLECTOR="
 set "COMMON=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true %MEMORY% %COLLECTOR%"

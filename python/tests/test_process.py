@@ -1,7 +1,7 @@
 """Tests of how the engine is started and stopped. They use neither NumPy nor h5py, so that they also run in Wine."""
 
-import errno
 import os
+import select
 import signal
 import subprocess
 import sys
@@ -10,17 +10,26 @@ import unittest
 import warnings
 from contextlib import ExitStack, closing
 from pathlib import Path
-from unittest import mock
 
-from entrain_client import command, process
+from entrain_client import command
 
 PARAMETERS = "seed = 3, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30, stim_off = 40, u0_skip_time = 50"
 ENDLESS = 10_000_000
 CALLER = """
 import sys
-from entrain_client import command, process
-with process.started(command.find(), sys.argv[1:]) as engine:
-    engine.process.wait()
+import entrain_command
+from entrain_client import command
+entrain_command.run_as_child(command.find(), sys.argv[1:])
+"""
+TRAINER = """
+import signal, sys
+from contextlib import closing
+from entrain_client import command, engine_process
+signal.signal(signal.SIGINT, signal.default_int_handler)
+with closing(command.lines(*sys.argv[1:])) as loops:
+    next(loops)
+    print(*(engine.process.pid for engine in engine_process._all), flush=True)
+    list(loops)
 """
 
 
@@ -41,6 +50,18 @@ class ProcessTest(unittest.TestCase):
     def loops(self) -> "list[int]":
         return [int(line.split(",")[0]) for line in (self.network / "learning-curve.csv").read_text().splitlines()[1:]]
 
+    def assert_checkpoint_of_last_loop(self) -> None:
+        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+
+    def training_python(self) -> "tuple[subprocess.Popen[str], int]":
+        """Another Python, with a process group of its own as in a terminal, and the id of its engine, which has trained a loop."""
+        words = [sys.executable, "-c", TRAINER, "train", str(self.network), "--until", str(ENDLESS)]
+        python = subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", start_new_session=True)
+        self.addCleanup(python.communicate)
+        self.addCleanup(python.kill)
+        assert python.stdout is not None
+        return python, int(python.stdout.readline())
+
     def test_passes_text_of_any_length_unchanged(self) -> None:
         text = 'a>b&"c d"|%PATH%*\u9f20\U0001f42d\\' * 10_000
         with self.assertRaises(command.EntrainError) as refusal:
@@ -50,27 +71,41 @@ class ProcessTest(unittest.TestCase):
     def test_stops_with_a_checkpoint(self) -> None:
         with closing(command.lines("train", self.network, "--until", ENDLESS)) as loops:
             next(loops)
-        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+        self.assert_checkpoint_of_last_loop()
 
     @unittest.skipIf(os.name == "nt", "Windows has no signals")
-    def test_stops_with_a_checkpoint_if_the_temporary_folder_is_full(self) -> None:
-        full = mock.patch.object(Path, "touch", side_effect=OSError(errno.ENOSPC, "No space left on device"))
-        with full, closing(command.lines("train", self.network, "--until", ENDLESS)) as loops:
-            next(loops)
-        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+    def test_stops_with_a_checkpoint_on_ctrl_c(self) -> None:
+        python, _ = self.training_python()
+        os.killpg(python.pid, signal.SIGINT)
+        self.assertEqual(python.wait(), -signal.SIGINT)
+        self.assert_checkpoint_of_last_loop()
 
     @unittest.skipIf(os.name == "nt", "Windows has no signals")
-    def test_signals_an_engine_that_does_not_watch_the_folder(self) -> None:
-        with process.started(sys.executable, ["-c", "import signal; signal.alarm(60); signal.pause()"]) as engine:
-            engine.stop()
-        self.assertEqual(engine.process.returncode, -signal.SIGTERM)
+    def test_stops_at_once_on_a_second_ctrl_c(self) -> None:
+        python, engine = self.training_python()
+        assert python.stdout is not None
+        os.kill(engine, signal.SIGSTOP)  # stands for a loop that takes long
+        os.killpg(python.pid, signal.SIGINT)
+        self.assertIn("interrupt again to stop at once", python.stdout.readline())
+        os.killpg(python.pid, signal.SIGINT)
+        self.assertEqual(python.wait(), -signal.SIGINT)
+        self.assertRaises(ProcessLookupError, os.kill, engine, 0)
+        command.run("train", self.network, "-n", 1, "--restore", "latest")
+
+    @unittest.skipUnless(sys.platform == "linux", "only Linux can wait for a process that is no child")
+    def test_saves_a_checkpoint_and_ends_if_python_is_killed(self) -> None:
+        python, engine = self.training_python()
+        with open(os.pidfd_open(engine), "rb") as ended:
+            python.kill()
+            select.select([ended], [], [])
+        self.assert_checkpoint_of_last_loop()
 
     def test_saves_a_checkpoint_if_python_ends_first(self) -> None:
         script = "import sys; from entrain_client import command; loops = command.lines(*sys.argv[1:]); next(loops)"
         subprocess.run([sys.executable, "-c", script, "train", str(self.network), "--until", str(ENDLESS)], check=True)
-        self.assertTrue((self.network / f"ckpt{self.loops()[-1]}.json").exists())
+        self.assert_checkpoint_of_last_loop()
 
-    def test_stops_if_python_is_killed(self) -> None:
+    def test_stops_the_installed_command_if_python_is_killed(self) -> None:
         words = [sys.executable, "-c", CALLER, "train", str(self.network), "--until", str(ENDLESS)]
         with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, encoding="utf-8") as caller:
             assert caller.stdout is not None

@@ -12,8 +12,9 @@ import java.util.concurrent.locks.LockSupport;
 import sun.misc.Signal;
 
 /**
- * The program that has started this process, such as the Python package. Windows has no signals for it, and its command lines are short and
- * lose letters. So it communicates through files in a folder, on all systems; {@code docs/reference/conventions.md} describes them.
+ * The program that has started this process, such as the command that pip installs on Windows. Windows has no signals for it, and its
+ * command lines are short and lose letters. So it communicates through files in a folder, on all systems;
+ * {@code docs/reference/conventions.md} describes them.
  *
  * <p>The folder is polled, because a thread that is blocked on a pipe would delay the exit of the JVM.
  */
@@ -54,6 +55,11 @@ final class CallingProgram {
     while (!Files.exists(stop) && caller.map(ProcessHandle::isAlive).orElse(true)) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
+    terminate();
+  }
+
+  /** Acts like SIGTERM, also on Windows: a training stops with a checkpoint, and anything else at once. */
+  static void terminate() {
     try {
       Signal.raise(new Signal("TERM"));
     } catch (IllegalArgumentException _) {

@@ -2,7 +2,6 @@ package io.entrain.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.entrain.cli.CommandServer;
 import io.entrain.training.FewTrials;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -110,17 +109,23 @@ class DocumentedCommandsIT {
       u0_ncells = 64
       """;
 
-  /** Starts {@link CommandServer} with the Java and the libraries of the archive. It ends with the shell, and has one processor. */
-  private static final String START_SERVER =
+  /**
+   * Starts the engine that Python also uses, with one processor. It keeps its environment, so it is started again when a document exports
+   * a variable of Entrain, and it ends with the shell.
+   */
+  private static final String START_ENGINE =
       """
-      mkfifo .requests .answers
-      runtime/bin/java --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true \\
-        -Duser.home="$HOME" @lib/compute.options $ENTRAIN_JAVA_OPTS -XX:ActiveProcessorCount=1 \\
-        -cp 'lib/*:%s' %s <.requests >.answers &
-      trap "kill $!" EXIT
-      exec 8>.requests 7<.answers
-      export COMMAND_SERVER=yes
-      """.formatted(Path.of("target/test-classes").toAbsolutePath(), CommandServer.class.getName());
+      start_engine() {
+        [ -z "${ENGINE:-}" ] || kill "$ENGINE"
+        rm -f .requests .answers
+        mkfifo .requests .answers
+        ENTRAIN_JAVA_OPTS="$ENTRAIN_JAVA_OPTS -XX:ActiveProcessorCount=1" bin/entrain engine <.requests >.answers &
+        export ENGINE=$!
+        exec 8>.requests 7<.answers
+      }
+      trap 'kill "$ENGINE"' EXIT
+      start_engine
+      """;
 
   /** The networks are so small that optimised machine code costs more time than it saves. Pages with larger ones run without this. */
   private static final String QUICK_START = " -XX:TieredStopAtLevel=1 -Dentrain.kernels=scalar";
@@ -325,11 +330,12 @@ class DocumentedCommandsIT {
           "curl() { case $* in */stream) timeout 300 curl \"$@\" | sed '/\"kind\":\"loop\"/q' || true ;; "
               + "*) command curl \"$@\" ;; esac; }; python3() { command " + python + " \"$@\"; }");
       if (shareJvm) {
-        shell.run(START_SERVER);
+        shell.run(START_ENGINE);
       }
       for (MarkdownCode block : blocks) {
         if (!block.commands().equals(STOP)) {
-          output.append(shell.run(ownNames(runnable(block.commands()), output)));
+          String commands = ownNames(runnable(block.commands()), output);
+          output.append(shell.run(shareJvm ? commands.replaceAll("(?m)^export ENTRAIN_.*\n", "$0start_engine\n") : commands));
         }
       }
       if (blocks.stream().anyMatch(block -> block.commands().equals(STOP))) {

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,30 +41,17 @@ class PythonClientIT {
   private static final Path TESTS = Path.of("..", "python", "tests").toAbsolutePath().normalize();
 
   /** The networks of the tests are so small that optimised machine code costs more time than it saves. */
-  private static final Map<String, String> QUICK_START = Map.of("ENTRAIN_JAVA_OPTS", "-XX:AOTMode=off -Xmx600m -XX:TieredStopAtLevel=1");
+  private static final String QUICK_OPTIONS = "-XX:AOTMode=off -Xmx600m -XX:TieredStopAtLevel=1 -Dentrain.kernels=scalar";
+  private static final Map<String, String> QUICK_START = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS);
 
   @TempDir
   static Path folder;
   private static String python = "";
-  private static SharedEngine engine;
 
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
     python = Interpreter.with("h5py", "ipykernel", "matplotlib", "nbclient", "pandas");
     Archives.unpack(Archives.withoutJava(), folder);
-    engine = new SharedEngine(folder, FewTrials.JVM_OPTION);
-  }
-
-  @AfterAll
-  static void stopEngine() {
-    engine.close();
-  }
-
-  /** The environment in which Python runs its commands in one JVM. */
-  private static Map<String, String> on(SharedEngine shared) {
-    Map<String, String> environment = new HashMap<>(QUICK_START);
-    environment.put("ENTRAIN_HOME", shared.home());
-    return environment;
   }
 
   private String run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
@@ -83,44 +68,25 @@ class PythonClientIT {
     return output;
   }
 
+  /** In one Python, so that they share its engine. */
   @Test
-  void shouldTrainAndReadResults() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_client.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldOpenOnlyResultsAndRecordingsOfTheNetwork() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_stored.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldFitNetworksWithHiddenNeurons() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_pulses.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldKeepFilesOfTheUser() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_kept_files.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldRunVirtualExperiments() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_experiment.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldPoolSessionsInMemory() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_pooling.py").toString())).endsWith("OK\n");
-  }
-
-  @Test
-  void shouldScoreStimulations() throws IOException, InterruptedException {
-    assertThat(run(on(engine), python, TESTS.resolve("test_stimulations.py").toString())).endsWith("OK\n");
+  void shouldPassTheTestsOfNetworksAndTheirResults() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of(
+        "ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION, "PYTHONPATH", folder.resolve("python") + ":" + TESTS);
+    String output = run(
+        environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
+        "test_pooling", "test_stimulations");
+    assertThat(output).endsWith("OK\n");
   }
 
   @Test
   void shouldPassArgumentsUnchangedAndStopTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_process.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
+  void shouldKeepAndReplaceTheEngine() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_engine.py").toString())).endsWith("OK\n");
   }
 
   @Test
@@ -131,17 +97,13 @@ class PythonClientIT {
   @Test
   @Tag("slow")
   void shouldGoFromARecordingToANetwork() throws IOException, InterruptedException {
-    try (SharedEngine withDefaultDesign = new SharedEngine(folder)) {
-      assertThat(run(on(withDefaultDesign), python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
-    }
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_recordings.py").toString())).endsWith("OK\n");
   }
 
   @Test
   @Tag("slow")
   void shouldKnowUnitsByTheirIds() throws IOException, InterruptedException {
-    try (SharedEngine withDefaultDesign = new SharedEngine(folder)) {
-      assertThat(run(on(withDefaultDesign), Interpreter.withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
-    }
+    assertThat(run(QUICK_START, Interpreter.withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
   }
 
   @Test

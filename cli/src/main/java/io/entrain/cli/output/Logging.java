@@ -31,6 +31,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final FileSize MAX_FILE_SIZE = FileSize.valueOf("50MB");
   private static final int OLD_FILES = 5;
   private static final FileSize MAX_COPY_SIZE = FileSize.valueOf("1MB");
+  private static final String SIMULATION = "io.entrain.engine.simulation";
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
@@ -50,11 +51,19 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
   /** Writes to standard error how many threads simulate, and why. */
   public static void showChoiceOfThreads() {
-    Logger logger = context().getLogger("io.entrain.engine.simulation");
+    Logger logger = context().getLogger(SIMULATION);
     logger.detachAndStopAllAppenders();
     logger.addAppender(started(context(), standardError()));
     logger.setAdditive(false);
     logger.setLevel(Level.DEBUG);
+  }
+
+  /** Undoes {@link #showChoiceOfThreads}. */
+  public static void hideChoiceOfThreads() {
+    Logger logger = context().getLogger(SIMULATION);
+    logger.detachAndStopAllAppenders();
+    logger.setAdditive(true);
+    logger.setLevel(null);
   }
 
   /**
