@@ -46,6 +46,14 @@ class LauncherTest extends LauncherFixture {
     assertThat(start(Map.of("LANG", "de_DE@euro"), "param", "x")).startsWith("LC_ALL=de_DE@euro");
   }
 
+  /** A node passes its options on to the processes of its jobs, which can have smaller heaps. */
+  @ParameterizedTest
+  @CsvSource({"fit, -Xmx3g, true", "engine, -XX:MaxRAM=8g, true", "fit, -Xmx2g, false", "train, -Xmx8g, false", "node, -Xmx8g, false"})
+  void shouldEnlargeTheYoungGenerationOfAFitOnlyInALargeHeap(String command, String options, boolean enlarged)
+      throws IOException, InterruptedException {
+    assertThat(start(Map.of("ENTRAIN_JAVA_OPTS", options), command, "x").contains("-XX:MaxNewSize=192m")).isEqualTo(enlarged);
+  }
+
   @Test
   void shouldTakeTheHomeDirectoryFromTheEnvironment() throws IOException, InterruptedException {
     assertThat(start(Map.of("HOME", "/home/of my own"), "nodes")).contains("-Duser.home=/home/of my own");
