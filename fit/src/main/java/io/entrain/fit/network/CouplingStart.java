@@ -104,9 +104,8 @@ public final class CouplingStart {
     SessionNotes notes = new SessionNotes();
     for (int i = 0; i < blocks.size(); i++) {
       SessionPart session = couplings.parts().get(i).session();
-      SparseMatrix own = blocks.get(i).penalty.elements();
       weights.setBlock(session.neurons(), blocks.get(i).weights);
-      penalty.setBlock(session.neurons(), blocks.size() == 1 ? own : own.upperTriangle());
+      penalty.setBlock(session.neurons(), blocks.get(i).penalty.elements());
       blocks.get(i).warnings.forEach(warning -> notes.add(session.name(), warning));
     }
     notes.lines().forEach(warnings);
@@ -167,7 +166,7 @@ public final class CouplingStart {
   /** The penalty along the fluctuations, and on changes of the currents from the mean traces that are held. */
   private static ChangePenalty penalty(SparseMatrix covariance, List<double[]> held, double strength) {
     double[][] means = held.toArray(double[][]::new);
-    return new ChangePenalty((covariance.isDense() ? covariance : covariance.upperTriangle()).map((i, j, value) -> {
+    return new ChangePenalty(covariance.upperTriangle().map((i, j, value) -> {
       double penalty = strength * value;
       for (double[] traces : means) {
         penalty += strength * (traces[i] * traces[j]);

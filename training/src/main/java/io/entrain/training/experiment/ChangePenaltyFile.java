@@ -9,7 +9,7 @@ import io.entrain.hdf5.NumericDataset;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** The datasets of a {@link ChangePenalty}: a matrix if it is dense, and otherwise two tables with its columns and values, row by row. */
+/** The datasets of a {@link ChangePenalty}: two tables with its columns and values, row by row. A dense matrix is also read. */
 final class ChangePenaltyFile {
   private static final String DENSE = "wpPenalty";
   private static final String COLUMNS = "wpPenaltyIndex";
@@ -20,10 +20,7 @@ final class ChangePenaltyFile {
 
   static Hdf5Writer add(Hdf5Writer writer, ChangePenalty penalty) {
     SparseMatrix elements = penalty.elements();
-    writer.attribute("/", FACTOR, penalty.feedForwardFactor());
-    return elements.isDense()
-        ? writer.array(DENSE, elements.values())
-        : writer.ragged(COLUMNS, elements.columns()).ragged(VALUES, elements.values());
+    return writer.attribute("/", FACTOR, penalty.feedForwardFactor()).ragged(COLUMNS, elements.columns()).ragged(VALUES, elements.values());
   }
 
   /** @throws DataFileException if the file does not contain a penalty for so many neurons */

@@ -33,10 +33,13 @@ class ChangePenaltyFileTest {
   }
 
   @Test
-  void shouldStoreADensePenaltyAsAMatrix() {
-    try (Hdf5File file = written(new ChangePenalty(SparseMatrix.dense(MATRIX)))) {
-      assertThat(file.shape("wpPenalty")).containsExactly(3, 3);
-      assertThat(ChangePenaltyFile.read(file, 3).matrix()).isDeepEqualTo(MATRIX);
+  void shouldReadAMatrixAndKeepItsDigestWhenItIsWrittenAgain() {
+    Path path = folder.resolve("matrix.h5");
+    new Hdf5Writer(FileHeader.current("0123456789abcdef")).array("wpPenalty", MATRIX).write(path);
+    try (Hdf5File matrix = Hdf5File.open(path); Hdf5File copy = written(ChangePenaltyFile.read(matrix, 3))) {
+      ChangePenalty read = ChangePenaltyFile.read(copy, 3);
+      assertThat(read.matrix()).isDeepEqualTo(MATRIX);
+      assertThat(ExperimentDigest.of(7, read.elements())).isEqualTo(ExperimentDigest.of(7, SparseMatrix.dense(MATRIX)));
     }
   }
 
