@@ -53,9 +53,12 @@ public final class ResponseEstimate {
     this.binMs = binMs;
     frequencies = Math.min(rows, MOST_FREQUENCIES);
     double[][] cosines = cosines(0);
+    double[][] later = afterMs == 0 ? cosines : cosines(afterMs);
     List<Spectrum> tasks = Parallel.map(spikes.tasks(), task -> {
       Spectrum measured = spectrum(spikes.ofTask(task).trials(), cosines);
-      return expectedHz == null ? measured : measured.with(difference(measured.mean(), afterMs, expectedHz.condition(task), cosines));
+      return expectedHz == null
+          ? measured
+          : measured.with(difference(ratesHz(measured.mean(), later), expectedHz.condition(task), cosines));
     });
     responses = reduced ? filtered(tasks) : tasks.stream().map(Spectrum::mean).toList();
   }
@@ -86,8 +89,7 @@ public final class ResponseEstimate {
   }
 
   /** Coefficients of the difference between a response and the expected rates. */
-  private double[][] difference(double[][] response, double afterMs, RateTable expected, double[][] cosines) {
-    RateTable measured = ratesHz(response, cosines(afterMs));
+  private double[][] difference(RateTable measured, RateTable expected, double[][] cosines) {
     RateTable difference = measured.withValues((_, bin, neuron) -> measured.hz(0, bin, neuron) - expected.hz(0, bin, neuron));
     return coefficients(difference.toMatrix(), cosines);
   }
