@@ -21,7 +21,7 @@ PARAMETERS = """# Parameters
 
 These are the parameters of `entrain.conf`, with their defaults; [The model](model.md) has the equations. `fit` chooses other values for \
 a recording, and `entrain param DIR` shows those of a network. Besides these, `seed` is the seed of all random numbers; without it, one \
-is drawn."""
+is drawn. The file may have 1/500 of the size of the heap, counted with its substitutions and with at most 1000 included files."""
 
 PYTHON = """# Python reference
 
