@@ -78,7 +78,7 @@ public final class FitOptions {
     return this;
   }
 
-  /** Trains at most up to this loop; by default, 10 to 50 loops for each task. */
+  /** Trains at most up to this loop; by default, 4 to 50 loops for each task. */
   public FitOptions loops(int number) {
     spec.loops = number;
     return this;

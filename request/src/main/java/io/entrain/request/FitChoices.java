@@ -81,7 +81,7 @@ public sealed class FitChoices extends OptionGroup permits FitSpec {
       names = {"-n", "--nloops"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Train for at most N loops (default: 10 to 50 for each condition).")
+      description = "Train for at most N loops (default: 4 to 50 for each condition).")
   public @Nullable Integer loops;
 
   @Option(

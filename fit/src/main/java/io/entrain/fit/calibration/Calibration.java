@@ -53,6 +53,9 @@ public final class Calibration {
   /** The fraction of the trials in the first run after a regression. */
   private static final double SHORT_RUN = 0.25;
 
+  /** The fraction of the budget of trials if the input weights begin with a regression, and no stimulation has to be corrected. */
+  private static final double BUDGET_AFTER_REGRESSION = 0.5;
+
   /** If stimulations are trained, the first runs correct their effects, and the others what that has done to the control conditions. */
   private static final int MIN_RUNS_WITH_STIMULATIONS = 3;
   private static final int MAX_CORRECTIONS = 4;
@@ -122,12 +125,20 @@ public final class Calibration {
       wanted = Math.max(wanted, MIN_VARIABILITY_TRIALS);
     }
     TrialBudget budget = design.pilot().trials();
-    int total = budget.trials(wanted, budget.neuronSecondsFor(sessions) / draft.rates().neurons() / (time.trainTimeMs() / 1000));
+    int total = budget.trials(wanted, affordableSeconds(budget.neuronSecondsFor(sessions)) / (time.trainTimeMs() / 1000));
     if (beginsWithRegression && round.corrections == 0) {
       total = (int) (SHORT_RUN * total);
     }
     int block = variability.isPresent() ? 2 * TrialBatch.PAIR_DISTANCE : 1;
     return block * Math.ceilDiv(Math.max(MIN_TRIALS_PER_TASK, total / draft.rates().conditions()), block);
+  }
+
+  /** The duration of all trials that a budget allows. Tiled inputs can outnumber the other neurons, and take as much time. */
+  private double affordableSeconds(double neuronSeconds) {
+    int neurons = draft.rates().neurons();
+    return design.start().regression() && !draft.network().hasStimulations()
+        ? BUDGET_AFTER_REGRESSION * neuronSeconds / (neurons + draft.network().model().feedForward())
+        : neuronSeconds / neurons;
   }
 
   /** The pilot run with which every calibration begins. */

@@ -2,7 +2,6 @@ package io.entrain.fit.design;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.fit.coupling.CouplingWeights;
-import io.entrain.recordings.Stimulation;
 import io.entrain.training.TrainOptions;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +89,8 @@ public record FitDesign(
   /** Completes the choices of a method. {@code loopsPerTask}: the limit of the user, if there is one. */
   public static FitDesign of(String inputs, Choices choices, NetworkTraits network, OptionalInt loopsPerTask, DesignOverrides settings) {
     boolean regression = choices.regression;
-    boolean stimulations = settings.isOn(CommonSettings.STIMULATION_WEIGHTS) && (network.coupled() || regression)
-        && network.stimulations().stream().anyMatch(Stimulation::learned);
+    boolean stimulations =
+        settings.isOn(CommonSettings.STIMULATION_WEIGHTS) && (network.coupled() || regression) && network.learnsStimulations();
     CouplingWeights.MaxLoopGain maxLoopGain = new CouplingWeights.MaxLoopGain(
         settings.number(CommonSettings.MAX_LOOP_GAIN), settings.number(CommonSettings.MAX_LOOP_GAIN_AT_HIGH_RATES));
     Start start = new Start(network.coupled(), maxLoopGain, choices.inputsCarryResponses, regression, stimulations);
@@ -121,13 +120,8 @@ public record FitDesign(
     if (training.toLastLoop) {
       return training.plannedLoopsPerTask;
     }
-    DesignSetting limit = CommonSettings.PILOT_LOOPS;
-    if (network.balanced()) {
-      limit = CommonSettings.BALANCED_PILOT_LOOPS;
-    } else if (regression && network.stimulations().isEmpty()) {
-      limit = CommonSettings.PILOT_LOOPS_AFTER_REGRESSION;
-    }
-    return Math.min(training.plannedLoopsPerTask, settings.count(limit));
+    int limit = settings.count(network.balanced() ? CommonSettings.BALANCED_PILOT_LOOPS : CommonSettings.PILOT_LOOPS);
+    return Math.min(limit, Math.min(training.plannedLoopsPerTask, training.defaultLoopsPerTask));
   }
 
   /** The same design with another training. */

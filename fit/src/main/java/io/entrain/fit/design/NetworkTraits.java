@@ -42,6 +42,11 @@ public record NetworkTraits(
         config.dynamics().learning().bounds().exist(), config.population().feedForward(), coupled, embedded, stimulations);
   }
 
+  /** Whether the network is to reproduce the recorded effects of a stimulation, by its initial weights or by training. */
+  public boolean learnsStimulations() {
+    return stimulations.stream().anyMatch(Stimulation::learned);
+  }
+
   /** Whether tasks with a stimulation are trained. */
   public boolean trainsStimulations() {
     return stimulations.stream().anyMatch(stimulation -> Experiment.isTrained(stimulation, coupled));

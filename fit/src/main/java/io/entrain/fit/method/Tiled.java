@@ -14,6 +14,7 @@ import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
+import io.entrain.training.TrialBatch;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,13 @@ import org.jspecify.annotations.Nullable;
 record Tiled(boolean signalsCondition) implements FitMethod {
   /** Whether the weights from tiled inputs begin with a ridge regression. */
   private static final DesignSetting REGRESSION = DesignSetting.on("regression");
-  /** The number of training loops of each task after a regression. With half as many, strong couplings can run away in some trials. */
-  private static final DesignSetting LOOPS_AFTER_REGRESSION = DesignSetting.count("loops_after_regression", 20);
+  /**
+   * The number of training loops of each task after a regression, which leaves little to learn. These are the fewest whose trials form
+   * complete antithetic pairs.
+   */
+  private static final DesignSetting LOOPS_AFTER_REGRESSION = DesignSetting.count("loops_after_regression", 2 * TrialBatch.PAIR_DISTANCE);
+  /** The same if the initial weights reproduce a stimulation. */
+  private static final DesignSetting LOOPS_WITH_STIMULATIONS = DesignSetting.count("loops_with_stimulations", 20);
   /**
    * The ridge penalty for {@link CommonSettings#LOOPS} loops if the weights begin with couplings, and tiled inputs can carry the mean
    * responses. With the usual one, training would weaken the couplings along these responses, where they amplify perturbations most.
@@ -61,7 +67,8 @@ record Tiled(boolean signalsCondition) implements FitMethod {
 
   @Override
   public List<DesignSetting> settings() {
-    return List.of(REGRESSION, LOOPS_AFTER_REGRESSION, COUPLED_PENALTY, COUPLED_INPUT_PENALTY, TILED_FLUCTUATION_PENALTY);
+    return List
+        .of(REGRESSION, LOOPS_AFTER_REGRESSION, LOOPS_WITH_STIMULATIONS, COUPLED_PENALTY, COUPLED_INPUT_PENALTY, TILED_FLUCTUATION_PENALTY);
   }
 
   @Override
@@ -97,17 +104,23 @@ record Tiled(boolean signalsCondition) implements FitMethod {
         network.coupled() ? coupledPenalty(settings) : settings.number(CommonSettings.RECURRENT_PENALTY),
         regression && network.coupled() ? settings.number(COUPLED_INPUT_PENALTY) : 1,
         settings.number(signalsCondition ? TILED_FLUCTUATION_PENALTY : CommonSettings.FLUCTUATION_PENALTY));
-    // The regression knows nothing of stimulations, so training has to learn them from the beginning.
-    int loops = settings.count(regression && !network.trainsStimulations() ? LOOPS_AFTER_REGRESSION : CommonSettings.LOOPS);
+    int loops = settings.count(regression ? loopsAfterRegression(network) : CommonSettings.LOOPS);
     return new FitDesign.Choices(signalsCondition, regression, penalties, loops, network.coupled() && signalsCondition);
   }
 
+  private static DesignSetting loopsAfterRegression(NetworkTraits network) {
+    if (network.trainsStimulations()) {
+      return CommonSettings.LOOPS; // the regression knows nothing of stimulations, so training has to learn them from the beginning
+    }
+    return network.learnsStimulations() ? LOOPS_WITH_STIMULATIONS : LOOPS_AFTER_REGRESSION;
+  }
+
   /**
-   * A shorter training gets a smaller penalty, so that it changes the couplings as much. The penalty is chosen before the other parameters,
-   * so it assumes a regression even if they turn out to prevent one.
+   * The penalty suits {@link #LOOPS_WITH_STIMULATIONS}, also if there are fewer loops. It is chosen before the other parameters, so it
+   * assumes a regression even if they turn out to prevent one.
    */
   private static double coupledPenalty(DesignOverrides settings) {
-    double loops = settings.count(settings.isOn(REGRESSION) ? LOOPS_AFTER_REGRESSION : CommonSettings.LOOPS);
+    double loops = settings.count(settings.isOn(REGRESSION) ? LOOPS_WITH_STIMULATIONS : CommonSettings.LOOPS);
     return loops / settings.count(CommonSettings.LOOPS) * settings.number(COUPLED_PENALTY);
   }
 

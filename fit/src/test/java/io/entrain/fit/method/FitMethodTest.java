@@ -49,9 +49,9 @@ class FitMethodTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      TILED | true  | ''                  | ''               | true  | 400  | 0  | 20
-      TILED | true  | ''                  | frozen_pilots=false | true | 400 | 20 | 20
-      TILED | false | ''                  | ''               | true  | 2    | 4  | 20
+      TILED | true  | ''                  | ''               | true  | 400  | 0  | 4
+      TILED | true  | ''                  | frozen_pilots=false | true | 400 | 4 | 4
+      TILED | false | ''                  | ''               | true  | 2    | 4  | 4
       TILED | false | weight_bound = 9 ms | ''               | false | 2    | 20 | 50
       TILED | true  | LX = 4001           | ''               | false | 400  | 50 | 50
       TILED | true  | ''                  | regression=false | false | 1000 | 50 | 50
@@ -68,8 +68,8 @@ class FitMethodTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, true, 50", "false, false, 20", "true, true, 20"})
-  void shouldTrainLongerOnlyIfAStimulationIsTrained(boolean coupled, boolean learned, int loops) {
+  @CsvSource({"false, true, 50", "false, false, 4", "true, true, 20", "true, false, 4"})
+  void shouldTrainLongerOnlyIfAStimulationIsLearned(boolean coupled, boolean learned, int loops) {
     NetworkTraits traits = NetworkTraits.of(config(Inputs.TILED, ""), coupled, List.of(LIGHT.with(learned)));
     assertThat(new Tiled(true).design(traits, DesignOverrides.NONE).training().plannedLoopsPerTask()).isEqualTo(loops);
   }
@@ -78,7 +78,7 @@ class FitMethodTest {
   void shouldPlanForALimitButKeepTheDefaultForALaterFitWithoutOne() {
     FitDesign design = FitMethod.named("tiled").design(NetworkTraits.generated(true), OptionalInt.of(3), DesignOverrides.NONE);
     assertThat(design.training().plannedLoopsPerTask()).isEqualTo(3);
-    assertThat(design.trainOptions(2, null).loops()).isEqualTo(40);
+    assertThat(design.trainOptions(2, null).loops()).isEqualTo(8);
   }
 
   @ParameterizedTest

@@ -150,7 +150,7 @@ class FittedSpikesIT {
     SynapseTable synapses = network.model().plasticSynapses();
     double fromPartner = 0;
     double fromOthers = 0;
-    try (Hdf5File file = Hdf5File.open(folder.resolve("network/wpWeightIn-ckpt20.h5"))) {
+    try (Hdf5File file = Hdf5File.open(folder.resolve("network/wpWeightIn-ckpt4.h5"))) {
       double[] trained = file.doubles("wpWeightIn/values");
       for (int target = 4; target < 8; target++) {
         for (int synapse = synapses.begin(target); synapse < synapses.end(target); synapse++) {

@@ -2,12 +2,10 @@ package io.entrain.result.provenance;
 
 import io.entrain.config.upgrade.EarlierMethods;
 import io.entrain.files.DataFileException;
-import io.entrain.fit.method.FitMethod;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** Says which releases have made the networks of a cross-validation or a sweep, which may have been continued after an upgrade. */
@@ -47,9 +45,8 @@ public final class NetworkReleases {
    * @throws DataFileException if its provenance is damaged
    */
   public static boolean hasTodaysMethod(Path network) {
-    BooleanSupplier hasPulses = () -> FitMethod.of(StoredNetwork.in(network).config()).generatesActivity();
     return ProvenanceFile.stored(network).map(Provenance::versions).orElse(List.of(UNKNOWN)).stream()
-        .allMatch(version -> version.equals(Release.version()) || EarlierMethods.isAsToday(version, hasPulses));
+        .allMatch(version -> version.equals(Release.version()) || EarlierMethods.isAsToday(version));
   }
 
   /** Whether a single release has made all of these networks, and it is known which one. */
