@@ -41,7 +41,8 @@ class SubmittedJobsIT {
     String verdicts = laptop.run(Laptop.PERTURB, "by-command", "--submit", "--wait");
     laptop.entrain("fetch", "by-command");
     laptop.run(Laptop.TEST, "local");
-    assertThat(verdicts).contains(laptop.run(Laptop.PERTURB, "local").lines().filter(line -> !line.startsWith("... ")).toList());
+    String local = laptop.run(Laptop.PERTURB, "local").replace("local/", "by-command/");
+    assertThat(verdicts).contains(local.lines().filter(line -> !line.startsWith("... ")).toList());
     laptop.assertSameResults("by-command", "local");
   }
 
