@@ -40,6 +40,8 @@ class FittedSpikesIT {
   /** The time constant of the true couplings. */
   private double traceMs = 20;
 
+  private FitSpec spec = new FitSpec().withSeed(1L);
+
   @TempDir
   Path folder;
 
@@ -72,8 +74,7 @@ class FittedSpikesIT {
   }
 
   private FitJob.Result fit(String name, String design) {
-    FitRequest request =
-        FitRequest.of(folder.resolve(name), folder.resolve("session.h5"), new FitSpec().withSeed(1L));
+    FitRequest request = FitRequest.of(folder.resolve(name), folder.resolve("session.h5"), spec);
     return FitJob.run(request, FitSettings.parse(design), JobContext.local(1, JobListener.NONE));
   }
 
@@ -142,6 +143,7 @@ class FittedSpikesIT {
   /** Each of four units at 20 Hz excites one partner with a coupling of 0.5, which raises it from 10 to 20 Hz. */
   @Test
   void shouldEndWithTheWeightsOfKnownCouplingsAndInventNoInhibition() throws IOException {
+    spec = new FitSpec().withSettings(List.of("tau_plas = " + traceMs + " ms")).withSeed(1L);
     fit(8, 600, 500, (unit, ms, tracesHz) -> unit < 4 ? 20 + 8 * Math.sin(Math.PI * ms / 250 + unit) : 10 + 0.5 * tracesHz[unit - 4], "");
 
     Experiment network = Experiment.read(ExperimentDirectory.open(folder.resolve("network")));
