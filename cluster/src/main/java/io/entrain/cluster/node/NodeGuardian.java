@@ -37,6 +37,7 @@ import io.entrain.config.ConfigException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +47,16 @@ import org.jspecify.annotations.Nullable;
 final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
+  /** A cluster accepts no node while it decides about an unreachable one. A node waits for so many such decisions. */
+  private static final int MAX_AWAITED_DECISIONS = 10;
+
   private final NodeComponents components;
   private final ActorRef<ControlProtocol.Request> scheduler;
   private final ActorRef<CurrentClusterState> states;
   private final DownedNodes downed = new DownedNodes();
   private @Nullable ActorRef<ShardProtocol.Order> manager;
   private @Nullable NodeFacts facts;
+  private Duration joiningFor = Duration.ZERO;
   private boolean nameAccepted;
   private boolean serverFinished;
   private boolean leaveRequested;
@@ -180,7 +185,19 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
               .formatted(MemberName.of(self), NodeFacts.text(older.get().address()), NodeFacts.text(self.address()));
       components.started().completeExceptionally(new ConfigException(message));
     } else {
+      awaitAcceptance(self);
+    }
+  }
+
+  /** If the node that has admitted this one dies before it has told the others, they ignore this one until it is started again. */
+  private void awaitAcceptance(Member self) {
+    joiningFor = self.status().equals(MemberStatus.joining()) ? joiningFor.plus(RETRY_INTERVAL) : Duration.ZERO;
+    Duration decision = getContext().getSystem().settings().config().getDuration("akka.cluster.split-brain-resolver.stable-after");
+    if (joiningFor.compareTo(decision.multipliedBy(MAX_AWAITED_DECISIONS)) < 0) {
       getContext().scheduleOnce(RETRY_INTERVAL, getContext().getSelf(), CheckMembers.CHECK_MEMBERS);
+    } else {
+      String message = "the cluster has not accepted it within %d s after a node had answered; that node may have died; start it again";
+      components.started().completeExceptionally(new TimeoutException(message.formatted(joiningFor.toSeconds())));
     }
   }
 

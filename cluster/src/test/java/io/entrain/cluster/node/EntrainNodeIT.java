@@ -81,6 +81,16 @@ class EntrainNodeIT {
     }
   }
 
+  /** A cluster that waits for a second member leaves the node in the state in which the death of the admitting node leaves it. */
+  @Test
+  void shouldGiveUpIfItIsAdmittedButNeverAccepted() {
+    String actors = "akka.cluster { min-nr-of-members = 2, split-brain-resolver.stable-after = 200ms }";
+    try (TestCluster cluster = new TestCluster(folder, folder.resolve("token"), actors)) {
+      TestNode node = cluster.startWithoutWaiting("node1", Map.of());
+      assertThatThrownBy(node::facts).hasMessageContaining("has not accepted it within 2 s");
+    }
+  }
+
   /** Connections to unreachable nodes can keep the actor system from ending. */
   @Test
   void shouldEndEvenIfItsActorSystemDoesNot() throws Exception {
