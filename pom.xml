@@ -55,7 +55,7 @@
     <unit-test.compiler>${fast-compiler}</unit-test.compiler>
     <!-- Integration tests get the same compiler if the slow ones are left out. -->
     <integration-test.compiler>${optimising-compiler}</integration-test.compiler>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- "-DskipTests" skips the long tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -64,14 +64,14 @@
     <!-- A test that is chosen by name is in one of the modules that are built. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- Never newer: from 2.8.7 on the actor system ends itself without a licence key. All modules must have the same version. -->
     <akka.version>2.8.5</akka.version>
     <akka-http.version>10.5.3</akka-http.version>
-    <jackson.version>2.22.4</jackson.version>
-    <kubernetes-model.version>7.9.0</kubernetes-model.version>
+    <jackson.version>2.23.1</jackson.version>
+    <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
 
@@ -109,19 +109,19 @@
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
-        <version>1.17.2</version>
+        <version>1.18.1</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>1.7.0</version>
+        <version>1.10.0</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.6</version>
+        <version>1.6.10</version>
       </dependency>
-      <!-- The modules of Akka ask for different patches of it. -->
+      <!-- Akka is built for Scala 2.13, and its modules ask for different patches of it. -->
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
@@ -137,7 +137,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>
@@ -152,7 +152,7 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.11.4</version>
+        <version>1.17.1</version>
       </dependency>
       <dependency>
         <groupId>us.hebi.matlab.mat</groupId>
@@ -167,7 +167,7 @@
       <dependency>
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
-        <version>4.4.0</version>
+        <version>4.4.1</version>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>
@@ -177,27 +177,27 @@
       <dependency>
         <groupId>dev.hardwood</groupId>
         <artifactId>hardwood-core</artifactId>
-        <version>1.0.1.Final</version>
+        <version>1.1.0.Final</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.12</version>
+        <version>1.1.10.13</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-9</version>
+        <version>1.6.0-3</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -217,7 +217,7 @@
       <dependency>
         <groupId>org.hipparchus</groupId>
         <artifactId>hipparchus-core</artifactId>
-        <version>4.0.3</version>
+        <version>5.0</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>
@@ -232,7 +232,7 @@
       <dependency>
         <groupId>com.github.oshi</groupId>
         <artifactId>oshi-core</artifactId>
-        <version>7.8.1</version>
+        <version>7.9.2</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>
@@ -257,7 +257,7 @@
       <dependency>
         <groupId>org.apache.xmlgraphics</groupId>
         <artifactId>batik-svggen</artifactId>
-        <version>1.19</version>
+        <version>1.20</version>
       </dependency>
       <!-- Batik and PDFBox ask for different ones. -->
       <dependency>
@@ -365,7 +365,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -384,12 +384,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -527,7 +527,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>check-build</id>
@@ -570,7 +570,7 @@
               <dependency>
                 <groupId>com.puppycrawl.tools</groupId>
                 <artifactId>checkstyle</artifactId>
-                <version>14.4.0</version>
+                <version>14.6.0</version>
               </dependency>
             </dependencies>
             <configuration>

@@ -44,7 +44,7 @@ final class ParquetRows implements TypedRows {
   private Iterator<Object> spikes = Collections.emptyIterator();
   private boolean named;
 
-  private ParquetRows(ParquetFileReader parquet) {
+  private ParquetRows(ParquetFileReader parquet) throws IOException {
     this.parquet = parquet;
     columns = parquet.getFileSchema().getRootNode().children().stream()
         .filter(node -> node instanceof SchemaNode.PrimitiveNode && node.maxRepetitionLevel() == 0)
@@ -63,8 +63,11 @@ final class ParquetRows implements TypedRows {
       return;
     }
     reader = parquet.buildRowReader().projection(ColumnProjection.columns(others.toArray(String[]::new))).build();
-    columns.stream().filter(column -> !others.contains(column.name()))
-        .forEach(column -> texts.put(column.name(), new TextColumn(parquet, column)));
+    for (SchemaNode.PrimitiveNode column : columns) {
+      if (!others.contains(column.name())) {
+        texts.put(column.name(), new TextColumn(parquet, column));
+      }
+    }
   }
 
   /** Texts are read in small batches. A reader of rows takes so many at once that long texts would fill the heap. */
@@ -75,11 +78,11 @@ final class ParquetRows implements TypedRows {
     private String[] batch = new String[0];
     private int position;
 
-    TextColumn(ParquetFileReader parquet, SchemaNode.PrimitiveNode column) {
+    TextColumn(ParquetFileReader parquet, SchemaNode.PrimitiveNode column) throws IOException {
       reader = parquet.buildColumnReader(column.columnIndex()).batchSize(BATCH).build();
     }
 
-    String next() {
+    String next() throws IOException {
       while (position == batch.length) {
         if (!reader.nextBatch()) {
           throw new IllegalStateException("a column of texts ends before the others");
@@ -97,14 +100,14 @@ final class ParquetRows implements TypedRows {
     ParquetFileReader parquet = ParquetFileReader.open(InputFile.of(file));
     try {
       return new ParquetRows(parquet);
-    } catch (RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       parquet.close();
       throw e;
     }
   }
 
   @Override
-  public @Nullable List<Object> next() {
+  public @Nullable List<Object> next() throws IOException {
     if (!named) {
       named = true;
       return Stream.<Object>concat(columns.stream().map(SchemaNode::name), lists.stream()).toList();
@@ -115,7 +118,9 @@ final class ParquetRows implements TypedRows {
       }
       reader.next();
       values = new Object[columns.size()];
-      Arrays.setAll(values, i -> value(columns.get(i)));
+      for (int i = 0; i < values.length; i++) {
+        values[i] = value(columns.get(i));
+      }
       if (lists.isEmpty()) {
         return Arrays.asList(values);
       } else if (reader.getValue(lists.getFirst()) instanceof PqList list) {
@@ -136,12 +141,14 @@ final class ParquetRows implements TypedRows {
   @Override
   public void close() throws IOException {
     try (parquet) {
-      texts.values().forEach(column -> column.reader.close());
+      for (TextColumn column : texts.values()) {
+        column.reader.close();
+      }
       reader.close();
     }
   }
 
-  private Object value(SchemaNode.PrimitiveNode column) {
+  private Object value(SchemaNode.PrimitiveNode column) throws IOException {
     TextColumn ofTexts = texts.get(column.name());
     Object value = ofTexts == null ? reader.getValue(column.name()) : ofTexts.next();
     return switch (value) {

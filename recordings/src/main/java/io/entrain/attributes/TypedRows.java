@@ -1,6 +1,7 @@
 package io.entrain.attributes;
 
 import java.io.Closeable;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 interface TypedRows extends Closeable {
   /** The next row, beginning with the first one of the file; null at the end. */
   @Nullable
-  List<Object> next();
+  List<Object> next() throws IOException;
 
   /** The number of rows if the file states it; otherwise 0. */
   long count();

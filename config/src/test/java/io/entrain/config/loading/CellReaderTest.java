@@ -100,6 +100,7 @@ class CellReaderTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       value = {
         "cell_model = glif1, C_mem = 0 ms | C_mem = 0 ms: all values must be positive",
         "cell_model = glif1, C_mem = 1 ms, R_mem = 0.01 | C_mem = 1 ms: times R_mem must be at least dt = 0.1 ms",

@@ -49,7 +49,7 @@ final class ThreeNodes implements ParameterResolver, AfterEachCallback {
   }
 
   private static IdleClusters idleClusters(ExtensionContext context) {
-    return context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(IdleClusters.class, _ -> new IdleClusters(), IdleClusters.class);
+    return context.getRoot().getStore(NAMESPACE).computeIfAbsent(IdleClusters.class, _ -> new IdleClusters(), IdleClusters.class);
   }
 
   /** Running clusters that no test uses at the moment. */
