@@ -3,7 +3,7 @@
 
 # Compile, and run the quick tests.
 test:
-	mvn test
+	./mvnw test
 
 # The check of each change: linters, and all tests except the slow ones.
 check:
@@ -27,12 +27,12 @@ docs:
 
 # The generated pages of the manual: parameters, Python and commands.
 reference:
-	mvn -q test -pl cli -am -Dtest=CommandReferenceTest,GeneratedInterfacesTest -Ddocs.renew
+	./mvnw -q test -pl cli -am -Dtest=CommandReferenceTest,GeneratedInterfacesTest -Ddocs.renew
 	python3 docs/site/reference.py
 
 # Lay out all sources.
 format:
-	mvn -q formatter:format -pl '!examples/maven'
+	./mvnw -q formatter:format -pl '!examples/maven'
 
 # The case files of known numbers, in both precisions, as a user checks an installation.
 golden:

@@ -100,7 +100,7 @@ exit /b %ERRORLEVEL%
 :build
 where mvn >nul 2>nul
 if errorlevel 1 (
-  echo entrain: needs Apache Maven 3.8.7 or newer to build itself. %INSTALL% 1>&2
+  echo entrain: needs Apache Maven 3.10 or newer to build itself. %INSTALL% 1>&2
   exit /b 1
 )
 set "REASON=first use, building; this takes about half a minute"

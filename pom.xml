@@ -394,6 +394,28 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <id>require-maven</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Entrain needs Maven 3.10 or newer. On Linux and macOS, ./mvnw downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Runs the tests *IT, which take longer than those of "mvn test". -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -527,7 +549,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>check-build</id>
@@ -537,9 +558,6 @@
                 </goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion>
-                      <version>[3.8.7,)</version>
-                    </requireMavenVersion>
                     <requireUpperBoundDeps/>
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>

@@ -7,7 +7,7 @@
 
 least_java=25
 temurin_version=25.0.5.1_2
-maven_version=3.9.16
+maven_version=3.10.3
 
 caches=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/entrain
 [ "$caches" != "${caches#/}" ] || caches=$PWD/$caches
@@ -78,38 +78,41 @@ require_jdk() {
   choose_installed_jdk && return
   platform=$(uname -s)-$(uname -m) # machines of several kinds can share a home directory
   jdk=$toolchain/jdk-$least_java-$platform-$temurin_version
-  provide "$jdk" javac "a JDK of release $least_java or newer"
+  provide "$jdk" javac && return
+  say "needs a JDK of release $least_java or newer. To get one: $(install_command)"
+  exit 1
 }
 
 # Sets "mvn" to the command of Maven, or ends the script. Needs "jdk".
 require_maven() {
   if mvn=$(command -v mvn); then
     case $(JAVA_HOME=$jdk "$mvn" -B --version 2>/dev/null </dev/null) in
-      *'Apache Maven '[12].* | *'Apache Maven 3.'[0-7].* | *'Apache Maven 3.8.'[0-6][!0-9]*) ;;
+      *'Apache Maven '[12].* | *'Apache Maven 3.'[0-9].*) ;;
       *) return ;;
     esac
   fi
-  provide "$toolchain/maven-$maven_version" mvn "Apache Maven 3.8.7 or newer to build itself"
   mvn=$toolchain/maven-$maven_version/bin/mvn
+  provide "$toolchain/maven-$maven_version" mvn && return
+  say "needs Apache Maven 3.10 or newer to build itself. Get it from https://maven.apache.org/download.cgi, and put it on the PATH"
+  exit 1
 }
 
-# Prints the command that installs a JDK on this system, and Maven if $1 is "maven".
+# Prints the command that installs a JDK on this system.
 install_command() {
-  maven=${1:+ $1}
   if [ "$(uname -s)" = Darwin ] && command -v brew >/dev/null; then
-    echo "brew install openjdk@$least_java$maven"
+    echo "brew install openjdk@$least_java"
   elif apt-cache show "openjdk-$least_java-jdk-headless" >/dev/null 2>&1; then
-    echo "sudo apt install openjdk-$least_java-jdk-headless$maven"
+    echo "sudo apt install openjdk-$least_java-jdk-headless"
   elif command -v dnf >/dev/null; then
-    echo "sudo dnf install java-$least_java-openjdk-devel$maven"
+    echo "sudo dnf install java-$least_java-openjdk-devel"
   elif command -v zypper >/dev/null; then
-    echo "sudo zypper install java-$least_java-openjdk-devel$maven"
+    echo "sudo zypper install java-$least_java-openjdk-devel"
   elif command -v pacman >/dev/null; then
-    echo "sudo pacman -S jdk-openjdk$maven"
+    echo "sudo pacman -S jdk-openjdk"
   elif find_conda; then
-    echo "${conda##*/} create -n entrain -c conda-forge openjdk=$least_java$maven && ${conda##*/} activate entrain"
+    echo "${conda##*/} create -n entrain -c conda-forge openjdk=$least_java && ${conda##*/} activate entrain"
   else
-    echo "curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java${1:+ && sdk install $1}"
+    echo "curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java"
   fi
 }
 
@@ -123,30 +126,22 @@ find_conda() {
 
 # --- Downloading ---
 
-# Ends the script unless the link $1 leads to a downloaded tool, now or after a download. $2: its program; $3: its description.
+# Whether the link $1 leads to a downloaded tool, now or after a download. $2: its program.
 provide() {
   [ -x "$1/bin/$2" ] && is_private "$toolchain" && return
-  if [ -z "${ENTRAIN_NO_DOWNLOAD:-}" ]; then
-    (download "$1" "$2") </dev/null >&2 && return
-  fi
-  if [ -n "$sources" ]; then
-    say "needs $3. To get both a JDK and Maven: $(install_command maven)"
-  else
-    say "needs $3. To get one: $(install_command '')"
-  fi
-  exit 1
+  [ -z "${ENTRAIN_NO_DOWNLOAD:-}" ] && (download "$1" "$2") </dev/null >&2
 }
 
-# Sets "tool" to the name of the tool with the program $1, "package" to its arguments for conda, and "url" and "sha256" to the archive of
-# its makers. "url" is empty if no archive is known for this platform.
+# Sets "tool" to the name of the tool with the program $1, and "url" and "sha256" to the archive of its makers. "url" is empty if no
+# archive is known for this platform.
 describe() {
   if [ "$1" = mvn ]; then
-    tool="Maven $maven_version" size='10 MB' package="--no-deps maven=$maven_version" # it depends only on a JDK
+    tool="Maven $maven_version" size='10 MB'
     url=https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$maven_version/apache-maven-$maven_version-bin.tar.gz
-    sha256=80ffca22aed9e8b9713a232f3394fd81d7f20322df75efdb2b047dbd3e3a23bb
+    sha256=b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1
     return
   fi
-  tool="JDK $least_java" size='about 150 MB' package=openjdk=$least_java url=
+  tool="JDK $least_java" size='about 150 MB' url=
   case $platform in
     Linux-x86_64) archive=x64_linux sha256=760f91b22c3efc9bd1b64ff950598231be82928cc807e30691a0e7a2995a62c0 ;;
     Linux-aarch64) archive=aarch64_linux sha256=c37879e0d08eeb1baa69fcbb7758cd455b7b1c0ceab1e2a136ccb1713c530984 ;;
@@ -175,8 +170,8 @@ download() {
   [ ! -L "$1" ] || [ -x "$1/bin/$2" ] || rm -f "$1" # somebody has deleted the tool
   umask 022
   say "no suitable ${tool%% *} was found; downloading $tool ($size) to $toolchain (ENTRAIN_NO_DOWNLOAD=1 prevents this)"
-  # The makers come first, because conda-forge gets their security fixes late.
-  { download_archive && find_home "$2"; } || { download_with_conda && find_home "$2"; } || return 1
+  # The makers come first, because conda-forge gets their security fixes late. Its Maven is too old.
+  { download_archive && find_home "$2"; } || { [ "$2" = javac ] && download_with_conda && find_home "$2"; } || return 1
   [ "$2" != javac ] || trust_system_certificates
   rm "$new/incomplete"
   ln -sn "${home#"$toolchain"/}" "$1" 2>/dev/null && trap - EXIT # fails if another process was faster
@@ -193,8 +188,8 @@ download_with_conda() {
   find_conda || return 1
   say "  from conda-forge, with ${conda##*/}"
   rm -rf "$new/files" "$new/archive"
-  # shellcheck disable=SC2086
-  "$conda" create --yes --prefix "$new/files" --override-channels --channel conda-forge $package >"$toolchain/conda.log" 2>&1 && return
+  "$conda" create --yes --prefix "$new/files" --override-channels --channel conda-forge "openjdk=$least_java" \
+    >"$toolchain/conda.log" 2>&1 && return
   say "  ${conda##*/} failed; its log is $toolchain/conda.log"
   return 1
 }

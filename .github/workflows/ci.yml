@@ -26,10 +26,10 @@ jobs:
       LANG: C.UTF-8
       MAVEN_OPTS: -Dmaven.repo.local=/github/home/.m2/repository # which setup-java caches; Maven would take /root/.m2
     steps:
-      - name: Install Git and Maven
+      - name: Install Git and curl
         run: |
           apt-get -q update
-          apt-get -q -y install --no-install-recommends ca-certificates git maven
+          apt-get -q -y install --no-install-recommends ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -71,7 +71,8 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: mvn test -B -ntp
+      - run: ./mvnw test -B -ntp
+        shell: bash
 
   newest-jdk: # the launcher accepts any JDK from 25 on
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
@@ -85,5 +86,5 @@ jobs:
           java-version: ">=26"
           check-latest: true
           cache: maven
-      - run: mvn test -B -ntp
+      - run: ./mvnw test -B -ntp
       - run: ENTRAIN_CACHE=now ./entrain quickstart --recording

@@ -35,7 +35,7 @@ jobs:
           python-version: "3.12"
       - name: Build the archives
         run: |
-          mvn -B -ntp package -DskipTests -pl deploy -am
+          ./mvnw -B -ntp package -DskipTests -pl deploy -am
           mkdir release unpacked
           cp deploy/target/with-java/entrain.* "release/${{ matrix.archive }}"
           if [ "$RUNNER_OS-$RUNNER_ARCH" = Linux-X64 ]; then cp deploy/target/entrain-*.tar.gz release; fi

@@ -152,24 +152,22 @@ class LauncherTest extends LauncherFixture {
   @CsvSource(
       delimiter = ';',
       value = {
-        "Darwin; brew; brew install openjdk@99 maven",
-        "Linux; apt-cache; sudo apt install openjdk-99-jdk-headless maven",
-        "Linux; micromamba; micromamba create -n entrain -c conda-forge openjdk=99 maven && micromamba activate entrain",
-        "Darwin; curl; curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java && sdk install maven"
+        "Darwin; brew; brew install openjdk@99",
+        "Linux; apt-cache; sudo apt install openjdk-99-jdk-headless",
+        "Linux; micromamba; micromamba create -n entrain -c conda-forge openjdk=99 && micromamba activate entrain",
+        "Darwin; curl; curl -s https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java"
       })
-  void shouldNameOneCommandForTheJdkAndMavenInASourceTree(String system, String packageManager, String command)
+  void shouldNameTheCommandOfEachPackageManagerInASourceTree(String system, String packageManager, String command)
       throws IOException, InterruptedException {
     needJava99("sources/tree/cli");
     script("tools/uname", "#!/bin/sh\necho " + system + "\n");
     script("tools/" + packageManager, "#!/bin/sh\n");
-    assertThat(startAndFail("sources/tree/entrain")).endsWith("To get both a JDK and Maven: " + command + "\n");
+    assertThat(startAndFail("sources/tree/entrain")).endsWith("To get one: " + command + "\n");
   }
 
   @Test
   void shouldSayHowToGetMaven() throws IOException, InterruptedException {
-    script("tools/apt-cache", "#!/bin/sh\n");
-    assertThat(startAndFail("sources/tree/entrain"))
-        .startsWith("entrain: needs Apache Maven").endsWith("sudo apt install openjdk-25-jdk-headless maven\n");
+    assertThat(startAndFail("sources/tree/entrain")).startsWith("entrain: needs Apache Maven 3.10").contains("maven.apache.org/download");
     assertThat(folder.resolve("sources/tree/target/quick/building")).doesNotExist();
   }
 

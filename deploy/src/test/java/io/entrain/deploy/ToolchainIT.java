@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 class ToolchainIT {
-  private static final String NEEDS_JDK = "entrain: needs a JDK of release 99 or newer. To get both a JDK and Maven: ";
+  private static final String NEEDS_JDK = "entrain: needs a JDK of release 99 or newer. To get one: ";
 
   @TempDir
   Path folder;
@@ -184,7 +184,7 @@ class ToolchainIT {
     Files.delete(folder.resolve("tools/curl"));
     Programs.linkInto(folder.resolve("tools"), downloader);
     Result first = finish(start("entrain", "--version"));
-    assertThat(first.output()).contains("downloading JDK 99", "downloading Maven 3.9", toolchain.toString(), "ENTRAIN_NO_DOWNLOAD")
+    assertThat(first.output()).contains("downloading JDK 99", "downloading Maven 3.10", toolchain.toString(), "ENTRAIN_NO_DOWNLOAD")
         .endsWith("io.entrain.cli.Main --version\n");
     assertThat(runMaven(0)).startsWith("downloaded mvn test with " + toolchain.resolve("jdk-99-Linux-"));
     assertThat(requests).hasSize(2);
@@ -192,7 +192,7 @@ class ToolchainIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"3.6.3, 1", "3.8.6, 1", "3.8.7, 0", "3.10.0, 0", "4.0.0, 0"})
+  @CsvSource({"3.6.3, 1", "3.8.7, 1", "3.9.16, 1", "3.10.0, 0", "4.0.0, 0"})
   void shouldDownloadOnlyWhatIsMissingOrTooOld(String installedMaven, int downloads) throws IOException, InterruptedException {
     variables.put("JAVA_HOME", folder.resolve("jdk").toString());
     script("tools/mvn", "printf 'Apache Maven %s\\nMaven home: /usr\\n' " + installedMaven);
@@ -299,11 +299,11 @@ class ToolchainIT {
         """
         case $* in
           *'--override-channels --channel conda-forge openjdk=99') mkdir -p "$4/lib" && cp -R jdk "$4/lib/jvm" ;;
-          *'--override-channels --channel conda-forge --no-deps maven='*) cp -R maven "$4" ;;
         esac
         """);
+    script("tools/mvn", "echo \"installed mvn $*\"");
     variables.put("CONDA_EXE", folder.resolve("miniforge/bin/conda").toString());
-    assertThat(runMaven(0)).contains("the download failed", "from conda-forge, with conda", "downloaded mvn test");
+    assertThat(runMaven(0)).contains("the download failed", "from conda-forge, with conda", "installed mvn test");
   }
 
   @Test
@@ -331,22 +331,23 @@ class ToolchainIT {
   }
 
   /**
-   * With the real micromamba. The copy of the script overlooks the JDKs of this machine and knows no archives, and the Maven on the PATH is
-   * too old. The new Maven then downloads a plugin, with the certificates of the new JDK.
+   * With the real micromamba. The copy of the script overlooks the JDKs of this machine and knows no archive of one, and the Maven on the
+   * PATH is too old. The new Maven then downloads a plugin, with the certificates of the new JDK.
    */
   @Test
   @Tag("slow")
-  void shouldGetAJdkAndMavenFromCondaForge() throws IOException, InterruptedException {
+  void shouldGetAJdkFromCondaForgeAndMavenFromItsMakers() throws IOException, InterruptedException {
     script(
         "sources/cli/toolchain.sh",
-        Files.readString(Path.of("../cli/toolchain.sh")).replace("choose_installed_jdk && return", "").replaceAll("url=.*", "url="));
+        Files.readString(Path.of("../cli/toolchain.sh")).replace("choose_installed_jdk && return", "")
+            .replaceAll("url=.*temurin.*", "url="));
     script("tools/mvn", "echo Apache Maven 3.6.3");
     variables.putAll(System.getenv());
     variables.put("PATH", folder.resolve("tools") + ":" + System.getenv("PATH"));
     variables.put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     variables.put("MAVEN_ARGS", "--show-version -Dmaven.repo.local=" + folder.resolve("repository"));
     assertThat(finish(start("mvnw", "clean:help")).output())
-        .contains("Apache Maven 3.9.", "Java version: 25.", "runtime: " + folder.resolve("cache/entrain/toolchain"), "BUILD SUCCESS")
+        .contains("Apache Maven 3.10.", "Java version: 25.", "runtime: " + folder.resolve("cache/entrain/toolchain"), "BUILD SUCCESS")
         .doesNotContain("failed", "could not");
   }
 }
