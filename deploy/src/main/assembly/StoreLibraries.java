@@ -20,9 +20,9 @@ import java.util.zip.ZipOutputStream;
  * Maven, which may be JDK 17. Arguments: the folder and the class path.
  */
 final class StoreLibraries {
-  /** Native libraries for AIX, Solaris, Android, mainframes, and x86 and PowerPC with 32 bits. */
+  /** Native libraries for AIX, Solaris, Android, mainframes, MIPS, big-endian PowerPC, and x86 with 32 bits. */
   private static final Pattern UNSUPPORTED =
-      Pattern.compile("(?i).*/(aix|sunos|android|([^/]*-)?(s390x|ppc|x86|i386)/).*\\.(so|a|dll)");
+      Pattern.compile("(?i).*/(aix|sunos|android|([^/]*-)?(s390x|mips64(el)?|ppc(64)?|x86|i386)/).*\\.(so|a|dll)");
 
   private StoreLibraries() {}
 
