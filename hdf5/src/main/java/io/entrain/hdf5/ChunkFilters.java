@@ -145,13 +145,18 @@ final class ChunkFilters {
    * end is not shuffled.
    */
   private static byte[] unshuffle(byte[] data, int size) {
-    byte[] result = data.clone();
+    byte[] result = new byte[data.length];
     int count = data.length / size;
+    byte[] zeros = new byte[count];
     for (int part = 0; part < size; part++) {
-      for (int i = 0, from = part * count; i < count; i++) {
-        result[i * size + part] = data[from + i];
+      int from = part * count;
+      if (!Arrays.equals(data, from, from + count, zeros, 0, count)) { // the high bytes of integers are often all 0
+        for (int i = 0; i < count; i++) {
+          result[i * size + part] = data[from + i];
+        }
       }
     }
+    System.arraycopy(data, count * size, result, count * size, data.length - count * size);
     return result;
   }
 
