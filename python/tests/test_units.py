@@ -118,8 +118,8 @@ class UnitsTest(unittest.TestCase):
 
     def test_names_perturbed_units_by_their_ids(self) -> None:
         first, last = self.network.recording.unit_ids[[0, -1]]
-        self.assertIn(f"silence units {first}, {last}, ", repr(self.network.perturb(2, silence={"id": [first, last]})))
-        self.assertIn(f"drive unit {last}: 0.2", repr(self.network.perturb(2, drive=({"id": [last]}, 0.2))))
+        self.assertIn(f"(units {first}, {last}), ", repr(self.network.perturb(2, silence={"id": [first, last]})))
+        self.assertIn(f"(unit {last}): 0.2", repr(self.network.perturb(2, drive=({"id": [last]}, 0.2))))
 
     def test_does_not_open_a_file_as_a_network(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "is a file"):
