@@ -20,8 +20,10 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
     """Opens a data directory.
 
     ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
-    of the parameter list. A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init``
-    creates one with default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
+    of the parameter list. A block, such as the equations of ``cell_model``, is a dictionary.
+
+    A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init`` creates one with default
+    parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
     """
     directory = Path(directory)
     if directory.is_file():
@@ -56,9 +58,23 @@ def perturb(directory: "Union[str, os.PathLike[str]]", trials: Optional[int] = N
 
 
 def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
-    if file.exists() and not file.read_text(encoding="utf-8").startswith(_WRITTEN_HERE):
+    """Keeps what stands before the marker: the parameters that ``init`` has chosen."""
+    chosen, marker, _ = (file.read_text(encoding="utf-8") if file.exists() else _WRITTEN_HERE).partition(_WRITTEN_HERE)
+    if not marker:
         raise EntrainError(f"{file}: was not written by Python; change the parameters there, or give another directory")
+    lines = [f"{name} = {_written(name, value)}\n" for name, value in parameters.items()]
     command.ready()  # nothing is created if it cannot be used
     file.parent.mkdir(parents=True, exist_ok=True)
-    lines = [f"{name} = {json.dumps(plain_value(value), ensure_ascii=False)}\n" for name, value in parameters.items()]
-    file.write_text(_WRITTEN_HERE + "".join(lines), encoding="utf-8")
+    file.write_text(chosen + _WRITTEN_HERE + "".join(lines), encoding="utf-8")
+
+
+def _written(name: str, value: object) -> str:
+    """A value as JSON. Each entry of a dictionary has its own line, so that messages can name it."""
+
+    def plain(inner: object) -> object:
+        converted = plain_value(inner)
+        if converted is inner:
+            raise TypeError(f"{name}: takes numbers, texts, arrays, and lists or dictionaries of these, not {type(inner).__name__}")
+        return converted
+
+    return json.dumps(plain_value(value), ensure_ascii=False, default=plain, indent=2 if isinstance(value, dict) else None)
