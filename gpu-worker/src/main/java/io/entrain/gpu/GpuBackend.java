@@ -1,5 +1,6 @@
 package io.entrain.gpu;
 
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.GlifConfig;
 import io.entrain.config.LifConfig;
@@ -126,6 +127,7 @@ public final class GpuBackend implements Backend {
   public Optional<String> unsupported(ExperimentConfig config) {
     return switch (config.dynamics().cell()) {
       case LifConfig _, GlifConfig _ -> Optional.empty();
+      case EquationCellConfig _ -> Optional.of("A GPU cannot simulate cells that are written as equations, only lif and glif1 to glif5.");
       case PluginCellConfig _ -> Optional.of("A GPU cannot simulate cells that are written in Java.");
     };
   }

@@ -24,6 +24,7 @@ public record ParameterSpec(String key, ParameterKind kind, Limit limit, List<St
     if (!choices.contains(text) && !(plugins && namesPlugin(text))) {
       String rule = choices.size() == 1 ? "must be " + choices.getFirst() : "must be one of " + String.join(", ", choices);
       rule += plugins ? ", or a class name with its package, or the path of a .java file" : "";
+      rule += key.equals("cell_model") ? ", or a block with equations" : "";
       String reason = refused.get(text);
       throw new ValueException(reason == null ? rule : reason + "; " + rule);
     }

@@ -1,7 +1,10 @@
 package io.entrain.config.expression;
 
+import io.entrain.config.Formula;
+import io.entrain.config.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Checks dimensions: {@code stim_on + 200 ms} is a time, {@code stim_on + 200} is an error.
  */
 public final class Expression {
-  /** Looks up parameters. */
+  /** Looks up the names in an expression. */
   @FunctionalInterface
-  public interface Names {
-    /** Value of the parameter {@code name}; null if there is no such parameter. */
+  public interface Scope {
+    /** What {@code name} stands for; null if there is no such name. */
     @Nullable
-    Quantity value(String name) throws ValueException;
+    Term term(String name) throws ValueException;
 
     /** Suggests a similar name, as the end of an error message; may be empty. */
     default String hint(String name) {
@@ -22,67 +25,103 @@ public final class Expression {
     }
   }
 
+  /** Looks up parameters. */
+  @FunctionalInterface
+  public interface Names extends Scope {
+    /** Value of the parameter {@code name}; null if there is no such parameter. */
+    @Nullable
+    Quantity value(String name) throws ValueException;
+
+    @Override
+    default @Nullable Term term(String name) throws ValueException {
+      Quantity value = value(name);
+      return value == null ? null : Term.of(value);
+    }
+  }
+
   private static final int MAX_DEPTH = 100;
 
   private final ExpressionScanner scanner;
-  private final Names names;
+  private final Scope scope;
+  private final Units units;
   private int depth;
 
-  private Expression(String text, Names names) {
-    scanner = new ExpressionScanner(text);
-    this.names = names;
+  Expression(ExpressionScanner scanner, Scope scope, Units units) {
+    this.scanner = scanner;
+    this.scope = scope;
+    this.units = units;
   }
 
   public static Quantity evaluate(String text, Names names) throws ValueException {
-    Expression expression = new Expression(text, names);
-    Quantity value = expression.sum();
-    if (!expression.scanner.atEnd()) {
-      throw expression.scanner.unexpected();
+    Term term = new Expression(new ExpressionScanner(text), names, Units.OF_TIME).rest();
+    return new Quantity(term.value(), term.dimension().time());
+  }
+
+  /** Parses an expression of a cell model, which can have variables and electrical units. */
+  public static Term ofCell(String text, Scope scope) throws ValueException {
+    return new Expression(new ExpressionScanner(text), scope, Units.OF_CELLS).rest();
+  }
+
+  /** Parses up to the end of the text. */
+  Term rest() throws ValueException {
+    Term value = sum();
+    if (!scanner.atEnd()) {
+      throw scanner.unexpected();
     }
     return value;
   }
 
-  private Quantity sum() throws ValueException {
-    Quantity value = product();
+  Term sum() throws ValueException {
+    Term value = product();
     while (true) {
       int position = scanner.position();
       if (scanner.take('+')) {
-        value = add(value, product(), position);
+        value = combine(value, '+', product(), position);
       } else if (scanner.take('-')) {
-        value = add(value, product().negated(), position);
+        value = combine(value, '-', product(), position);
       } else {
         return value;
       }
     }
   }
 
-  private Quantity add(Quantity left, Quantity right, int position) throws ValueException {
-    if (left.halfPowers() != right.halfPowers()) {
+  private Term product() throws ValueException {
+    Term value = signed();
+    while (true) {
+      int position = scanner.position();
+      if (units == Units.OF_CELLS && scanner.take("**")) {
+        throw scanner.error("powers are written with ^", position);
+      } else if (scanner.take('*')) {
+        value = combine(value, '*', signed(), position);
+      } else if (scanner.take('/')) {
+        value = combine(value, '/', signed(), position);
+      } else {
+        return value;
+      }
+    }
+  }
+
+  /** Applies one of the operators {@code + - * /}, which stands at {@code position}. */
+  Term combine(Term left, char sign, Term right, int position) throws ValueException {
+    if (sign == '*') {
+      return left.with(Operation.MULTIPLY, right, left.dimension().times(right.dimension()));
+    }
+    if (sign == '/') {
+      return left.with(Operation.DIVIDE, right, left.dimension().over(right.dimension()));
+    }
+    if (!left.dimension().equals(right.dimension())) {
       throw scanner.error("cannot add %s and %s".formatted(left.dimension(), right.dimension()), position);
     }
-    return new Quantity(left.value() + right.value(), left.halfPowers());
+    return left.with(sign == '+' ? Operation.ADD : Operation.SUBTRACT, right, left.dimension());
   }
 
-  private Quantity product() throws ValueException {
-    Quantity value = signed();
-    while (true) {
-      if (scanner.take('*')) {
-        value = value.times(signed());
-      } else if (scanner.take('/')) {
-        value = value.over(signed());
-      } else {
-        return value;
-      }
-    }
-  }
-
-  private Quantity signed() throws ValueException {
+  private Term signed() throws ValueException {
     if (++depth > MAX_DEPTH) {
       throw scanner.error("nested too deeply", scanner.position());
     }
     try {
       if (scanner.take('-')) {
-        return signed().negated();
+        return combine(signed(), '*', Term.constant(-1, Dimension.NUMBER), scanner.position());
       }
       return scanner.take('+') ? signed() : power();
     } finally {
@@ -90,23 +129,23 @@ public final class Expression {
     }
   }
 
-  private Quantity power() throws ValueException {
-    Quantity base = primary();
+  private Term power() throws ValueException {
+    Term base = primary();
     int position = scanner.position();
     if (!scanner.take('^')) {
       return base;
     }
-    Quantity exponent = signed();
-    double halfPowers = base.halfPowers() * exponent.value();
-    if (exponent.halfPowers() != Quantity.NUMBER || (base.halfPowers() != Quantity.NUMBER && halfPowers != (int) halfPowers)) {
+    Term exponent = signed();
+    Optional<Dimension> result = base.dimension().power(exponent.formula() instanceof Formula.Constant(double value) ? value : Double.NaN);
+    if (!exponent.dimension().equals(Dimension.NUMBER) || result.isEmpty()) {
       throw scanner.error("the exponent must be a plain number, and a multiple of 0.5 for a quantity with a unit", position);
     }
-    return new Quantity(StrictMath.pow(base.value(), exponent.value()), (int) halfPowers);
+    return base.with(Operation.POWER, exponent, result.get());
   }
 
-  private Quantity primary() throws ValueException {
+  private Term primary() throws ValueException {
     if (scanner.take('(')) {
-      Quantity value = sum();
+      Term value = sum();
       scanner.require(')');
       return value;
     }
@@ -122,36 +161,37 @@ public final class Expression {
     return scanner.take('(') ? call(name, position) : named(name, position);
   }
 
-  private Quantity quantity(String number, int position) throws ValueException {
+  private Term quantity(String number, int position) throws ValueException {
     int unitPosition = scanner.position();
-    String unit = scanner.word();
-    if (!unit.isEmpty() && !Units.has(unit)) {
-      throw scanner.error("'" + unit + "' is not a unit; units are " + Units.names(), unitPosition);
+    String unit = scanner.isAtWord("and") || scanner.isAtWord("or") ? "" : scanner.word();
+    if (!unit.isEmpty() && !units.has(unit)) {
+      throw scanner.error("'" + unit + "' is not a unit; units are " + units.names(), unitPosition);
     }
     try {
-      return unit.isEmpty() ? Quantity.number(Double.parseDouble(number)) : Units.of(number, unit);
+      return unit.isEmpty() ? Term.constant(Double.parseDouble(number), Dimension.NUMBER) : units.of(number, unit);
     } catch (NumberFormatException | ArithmeticException e) {
       throw scanner.error("'" + number + "' is not a number", position);
     }
   }
 
-  private Quantity named(String name, int position) throws ValueException {
-    Quantity value = names.value(name);
+  Term named(String name, int position) throws ValueException {
+    Term value = scope.term(name);
     if (value != null) {
       return value;
     }
-    if (Units.has(name)) {
-      return Units.one(name);
+    if (units.standsAlone(name)) {
+      return units.of("1", name);
     }
-    throw scanner.error("'" + name + "' is neither a parameter nor a unit" + names.hint(name), position);
+    String fault = units == Units.OF_CELLS ? "' is not defined" : "' is neither a parameter nor a unit";
+    throw scanner.error("'" + name + fault + scope.hint(name), position);
   }
 
-  private Quantity call(String name, int position) throws ValueException {
+  private Term call(String name, int position) throws ValueException {
     MathFunction function = MathFunction.of(name);
     if (function == null) {
       throw scanner.error("'" + name + "' is not a function; functions are " + MathFunction.names(), position);
     }
-    List<Quantity> arguments = new ArrayList<>();
+    List<Term> arguments = new ArrayList<>();
     do {
       arguments.add(sum());
     } while (scanner.take(','));

@@ -51,6 +51,14 @@ final class ExpressionScanner {
     return false;
   }
 
+  /** Whether the text continues with this word. */
+  boolean isAtWord(String expected) {
+    int begin = position();
+    boolean found = takeWord(expected);
+    at = begin;
+    return found;
+  }
+
   /** Reads a text in single or double quotes; null if there is none at this position. */
   @Nullable
   String quoted() throws ValueException {

@@ -17,18 +17,6 @@ public record Quantity(double value, int halfPowers) {
     return new Quantity(value, NUMBER);
   }
 
-  Quantity times(Quantity other) {
-    return new Quantity(value * other.value, halfPowers + other.halfPowers);
-  }
-
-  Quantity over(Quantity other) {
-    return new Quantity(value / other.value, halfPowers - other.halfPowers);
-  }
-
-  Quantity negated() {
-    return new Quantity(-value, halfPowers);
-  }
-
   /** Name of the dimension, for messages. */
   public String dimension() {
     return dimensionName(halfPowers);
@@ -36,22 +24,11 @@ public record Quantity(double value, int halfPowers) {
 
   /** Name of a power of time, for messages. */
   public static String dimensionName(int halfPowers) {
-    return switch (halfPowers) {
-      case NUMBER -> "a plain number";
-      case TIME -> "a time (such as 1 ms)";
-      case RATE -> "a rate (such as 1/ms or 1 Hz)";
-      default -> "a quantity in " + unit(halfPowers);
-    };
+    return Dimension.ofTime(halfPowers).toString();
   }
 
   /** The unit of ms to the power of {@code halfPowers / 2}; empty for a plain number. */
   public static String unit(int halfPowers) {
-    return switch (halfPowers) {
-      case NUMBER -> "";
-      case TIME -> "ms";
-      case RATE -> "1/ms";
-      case DIFFUSION -> "1/sqrt(ms)";
-      default -> "ms^" + (halfPowers % 2 == 0 ? String.valueOf(halfPowers / 2) : halfPowers / 2.0);
-    };
+    return Dimension.ofTime(halfPowers).unit();
   }
 }

@@ -1,36 +1,57 @@
 package io.entrain.config.expression;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /** Units that can follow a number. */
 final class Units {
-  /** {@code factor} &times; 10 to the power of {@code exponent} ms or kHz. */
-  private record Unit(int factor, int exponent, int halfPowers) {}
+  /** {@code factor} &times; 10 to the power of {@code exponent}, in the {@linkplain Dimension#unit unit} of the dimension. */
+  private record Unit(int factor, int exponent, Dimension dimension) {}
 
-  private static final Map<String, Unit> UNITS =
-      Map.ofEntries(
-          Map.entry("ns", new Unit(1, -6, Quantity.TIME)),
-          Map.entry("us", new Unit(1, -3, Quantity.TIME)),
-          Map.entry("\u00B5s", new Unit(1, -3, Quantity.TIME)),
-          Map.entry("\u03BCs", new Unit(1, -3, Quantity.TIME)),
-          Map.entry("ms", new Unit(1, 0, Quantity.TIME)),
-          Map.entry("s", new Unit(1, 3, Quantity.TIME)),
-          Map.entry("min", new Unit(6, 4, Quantity.TIME)),
-          Map.entry("Hz", new Unit(1, -3, Quantity.RATE)),
-          Map.entry("kHz", new Unit(1, 0, Quantity.RATE)));
+  private static final Map<String, Integer> PREFIXES = Map.of("p", -12, "n", -9, "u", -6, "m", -3, "", 0, "k", 3, "M", 6, "G", 9);
+
+  /** Those of all parameters of the network. */
+  static final Units OF_TIME = new Units()
+      .add("s", 3, Dimension.TIME, "n", "u", "m", "")
+      .add("Hz", -3, Dimension.RATE, "", "k");
+
+  /** Those in the equations of a cell. */
+  static final Units OF_CELLS = new Units()
+      .add("V", 3, Dimension.POTENTIAL, "u", "m", "")
+      .add("A", 12, Dimension.CURRENT, "p", "n", "u", "m", "")
+      .add("S", 9, Dimension.CONDUCTANCE, "p", "n", "u", "m", "")
+      .add("F", 12, Dimension.CAPACITANCE, "p", "n", "u", "")
+      .add("ohm", -9, Dimension.RESISTANCE, "", "k", "M", "G");
+
+  static {
+    OF_TIME.units.put("min", new Unit(6, 4, Dimension.TIME));
+    OF_CELLS.units.putAll(OF_TIME.units);
+  }
+
+  private final Map<String, Unit> units = new TreeMap<>();
 
   private Units() {}
 
-  static boolean has(String name) {
-    return UNITS.containsKey(name);
+  /** Adds a unit with these prefixes. The prefix u can also be the micro sign, or the Greek letter mu. */
+  private Units add(String name, int exponent, Dimension dimension, String... prefixes) {
+    for (String prefix : prefixes) {
+      for (String written : prefix.equals("u") ? List.of("u", "\u00B5", "\u03BC") : List.of(prefix)) {
+        units.put(written.concat(name), new Unit(1, exponent + Objects.requireNonNull(PREFIXES.get(prefix)), dimension));
+      }
+    }
+    return this;
   }
 
-  /** The quantity 1 {@code unit}. */
-  static Quantity one(String unit) {
-    return of("1", unit);
+  boolean has(String name) {
+    return units.containsKey(name);
+  }
+
+  /** Whether this is a unit that needs no number. In a cell model, a single letter such as V is more likely a misspelled variable. */
+  boolean standsAlone(String name) {
+    return has(name) && (this == OF_TIME || name.length() > 1);
   }
 
   /**
@@ -39,8 +60,8 @@ final class Units {
    *
    * @throws NumberFormatException if {@code number} is not a number
    */
-  static Quantity of(String number, String unit) {
-    Unit known = Objects.requireNonNull(UNITS.get(unit), unit);
+  Term of(String number, String unit) {
+    Unit known = Objects.requireNonNull(units.get(unit), unit);
     int mark = Math.max(number.indexOf('e'), number.indexOf('E'));
     String mantissa = mark < 0 ? number : number.substring(0, mark);
     int exponent = mark < 0 ? 0 : Integer.parseInt(number.substring(mark + 1));
@@ -49,11 +70,11 @@ final class Units {
         known.factor == 1
             ? Double.parseDouble(scaled)
             : new BigDecimal(scaled).multiply(BigDecimal.valueOf(known.factor)).doubleValue(); // takes 15 ms to load
-    return new Quantity(value, known.halfPowers);
+    return Term.constant(value, known.dimension);
   }
 
   /** All names, for messages. */
-  static String names() {
-    return String.join(", ", new TreeSet<>(UNITS.keySet()));
+  String names() {
+    return String.join(", ", units.keySet());
   }
 }

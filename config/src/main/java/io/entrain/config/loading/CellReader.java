@@ -46,13 +46,16 @@ final class CellReader {
             evaluator.number("tau_meme"),
             evaluator.number("tau_memi"));
     Shown<Optional<PluginConfig>> choice = plugins.choice("cell_model");
-    parameters.addAll(choice.parameters());
+    Shown<CellConfig> own = EquationReader.isChosen(evaluator)
+        ? new EquationReader(evaluator, perNeuron).read(lif)
+        : new Shown<>(choice.value().<CellConfig>map(plugin -> new PluginCellConfig(lif, plugin)).orElse(lif), choice.parameters());
+    parameters.addAll(own.parameters());
     uses(Mechanism.MEMBRANE, "thresh", "C_mem", "R_mem", "E_l");
     boolean resetRules = uses(Mechanism.RESET_RULES, "b_s", "delta_thresh_s", "f_v", "delta_v");
     boolean currents = uses(Mechanism.AFTER_SPIKE_CURRENTS, "tau_Ij", "f_j", "delta_Ij");
     boolean voltage = uses(Mechanism.VOLTAGE_ADAPTATION, "a_v", "b_v");
     cell = switch (kind) {
-      case LIF -> choice.value().<CellConfig>map(plugin -> new PluginCellConfig(lif, plugin)).orElse(lif);
+      case LIF -> own.value();
       case GLIF1, GLIF2, GLIF3, GLIF4, GLIF5 ->
           new GlifConfig(
               lif,

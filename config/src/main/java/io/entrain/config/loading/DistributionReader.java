@@ -3,7 +3,6 @@ package io.entrain.config.loading;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.entrain.config.NeuronValues;
-import io.entrain.config.catalog.ParameterKind;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import java.util.List;
@@ -21,13 +20,11 @@ final class DistributionReader {
   private static final double MIN_WIDTH_SD = 0.01;
 
   private final Evaluator evaluator;
-  private final String key;
-  private final ParameterKind kind;
+  private final PerNeuronReader.Numbers numbers;
 
-  DistributionReader(Evaluator evaluator, String key, ParameterKind kind) {
+  DistributionReader(Evaluator evaluator, PerNeuronReader.Numbers numbers) {
     this.evaluator = evaluator;
-    this.key = key;
-    this.kind = kind;
+    this.numbers = numbers;
   }
 
   NeuronValues read(ConfigObject object) throws ValueException {
@@ -102,7 +99,7 @@ final class DistributionReader {
       throw new ValueException(name + " is missing");
     }
     try {
-      return evaluator.number(key, kind, object.get(name));
+      return numbers.of(object.get(name));
     } catch (ValueException e) {
       throw e.isConsequence() ? e : new ValueException(name + ": " + e.getMessage());
     }

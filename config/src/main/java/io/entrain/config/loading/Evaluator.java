@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,12 @@ final class Evaluator implements Expression.Names {
   /** Evaluates an argument of a generator, whose value may have any dimension. {@code key}: its full name. */
   Quantity argument(String key, ConfigValue value) throws ValueException {
     return evaluateFor(key, () -> Expression.evaluate(ValueText.of(value), this));
+  }
+
+  /** The value of the parameter {@code name}, which the argument {@code key} uses; null if there is no such parameter. */
+  @Nullable
+  Quantity usedBy(String key, String name) throws ValueException {
+    return ParameterCatalog.get(name) == null ? null : evaluateFor(key, () -> Objects.requireNonNull(value(name)));
   }
 
   /** Evaluates a value of the parameter or argument {@code key} as a number in the unit of {@code kind}. */

@@ -94,7 +94,7 @@ final class ExperimentRules {
   private void choices() {
     for (ParameterSpec spec : ParameterCatalog.all()) {
       try {
-        if (CHOICES.contains(spec.kind())) {
+        if (CHOICES.contains(spec.kind()) && !(spec.key().equals(CellBlock.KEY) && EquationReader.isChosen(evaluator))) {
           ValueCorrection.check(spec, evaluator.text(spec.key()));
         }
       } catch (ValueException e) {

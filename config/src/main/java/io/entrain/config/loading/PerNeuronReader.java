@@ -20,6 +20,12 @@ import java.util.List;
 
 /** Reads parameters that can have one value per neuron. */
 final class PerNeuronReader {
+  /** Evaluates the single numbers of a parameter, and checks their dimension. */
+  @FunctionalInterface
+  interface Numbers {
+    double of(ConfigValue value) throws ValueException;
+  }
+
   private final Evaluator evaluator;
   private final Path directory;
 
@@ -39,14 +45,20 @@ final class PerNeuronReader {
   }
 
   private Shown<NeuronValues> read(String key, ParameterKind kind, ConfigValue value, int neurons) throws ValueException {
-    return switch (value) {
-      case ConfigObject object when POPULATIONS.stream().anyMatch(object::containsKey) ->
-          shown(key, kind, new DistributionReader(evaluator, key, kind).byPopulation(object));
-      case ConfigObject object -> shown(key, kind, new DistributionReader(evaluator, key, kind).read(object));
-      case ConfigList list -> shown(key, kind, listed(key, kind, list, neurons));
-      case ConfigValue text when DatasetReference.isMeantBy(ValueText.of(text)) -> dataset(key, ValueText.of(text));
-      default -> shown(key, kind, new NeuronValues.Uniform(evaluator.number(key)));
-    };
+    if (value instanceof ConfigObject || value instanceof ConfigList) {
+      return shown(key, kind, several(value, neurons, number -> evaluator.number(key, kind, number)));
+    }
+    String text = ValueText.of(value);
+    return DatasetReference.isMeantBy(text) ? dataset(key, text, 1) : shown(key, kind, new NeuronValues.Uniform(evaluator.number(key)));
+  }
+
+  /** Reads a list, or a block with a distribution or with the value of each population. */
+  NeuronValues several(ConfigValue value, int neurons, Numbers numbers) throws ValueException {
+    if (!(value instanceof ConfigObject object)) {
+      return listed((ConfigList) value, neurons, numbers);
+    }
+    DistributionReader reader = new DistributionReader(evaluator, numbers);
+    return POPULATIONS.stream().anyMatch(object::containsKey) ? reader.byPopulation(object) : reader.read(object);
   }
 
   private Shown<NeuronValues> shown(String key, ParameterKind kind, NeuronValues values) {
@@ -54,7 +66,7 @@ final class PerNeuronReader {
     return new Shown<>(values, List.of(parameter));
   }
 
-  private NeuronValues listed(String key, ParameterKind kind, ConfigList list, int neurons) throws ValueException {
+  private NeuronValues listed(ConfigList list, int neurons, Numbers evaluated) throws ValueException {
     if (!evaluator.valid("Ncells")) {
       throw ValueException.consequence();
     }
@@ -63,16 +75,17 @@ final class PerNeuronReader {
     }
     List<Double> numbers = new ArrayList<>();
     for (ConfigValue value : list) {
-      numbers.add(evaluator.number(key, kind, value));
+      numbers.add(evaluated.of(value));
     }
     return new NeuronValues.Listed(numbers);
   }
 
-  private Shown<NeuronValues> dataset(String key, String text) throws ValueException {
+  /** Reads a reference to a dataset, whose values are to be multiplied by {@code unitFactor}. */
+  Shown<NeuronValues> dataset(String key, String text, double unitFactor) throws ValueException {
     DatasetReference reference = reference(text);
     DataFile file = DataFile.of(directory, reference.file().toString());
     return new Shown<>(
-        new NeuronValues.Dataset(file.path(), reference.dataset(), 1),
+        new NeuronValues.Dataset(file.path(), reference.dataset(), unitFactor),
         List.of(
             new Parameter(key, file.shown() + ":" + reference.dataset(), "", evaluator.provenance().origin(key)),
             new Parameter(key + ".source", file.fingerprint(), "", Parameter.DERIVED)));

@@ -61,11 +61,12 @@ final class ResizedNetwork {
     changes.put("Ne", Math.round((double) experiment.population().excitatory() * neurons / experiment.population().neurons()));
     changes.put("u0_ncells", Math.min(experiment.samples().initialPass(), neurons));
     changes.put("example_neurons", Math.min(experiment.samples().examples(), neurons));
-    for (ParameterSpec spec : ParameterCatalog.all()) {
-      if (PER_NEURON.contains(spec.kind()) && written.hasPath(spec.key())) {
-        List<Object> values = valuesOfNeurons(written.getValue(spec.key()));
+    for (Map.Entry<String, ConfigValue> setting : written.entrySet()) {
+      ParameterSpec spec = ParameterCatalog.get(setting.getKey());
+      if (spec == null ? setting.getKey().startsWith(CellParameters.KEY + ".") : PER_NEURON.contains(spec.kind())) {
+        List<Object> values = valuesOfNeurons(setting.getValue());
         if (!values.isEmpty()) {
-          changes.put(spec.key(), selected(values));
+          changes.put(setting.getKey(), selected(values));
         }
       }
     }

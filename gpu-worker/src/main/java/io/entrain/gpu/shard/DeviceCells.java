@@ -1,6 +1,7 @@
 package io.entrain.gpu.shard;
 
 import io.entrain.cell.CellModel;
+import io.entrain.cell.EquationModel;
 import io.entrain.cell.GlifModel;
 import io.entrain.cell.LifModel;
 import io.entrain.cell.ScalarCellModel;
@@ -28,7 +29,7 @@ interface DeviceCells {
     return switch (model) {
       case LifModel lif -> new DeviceLifCells(device, lif, range, dtMs);
       case GlifModel glif -> new DeviceGlifCells(device, glif, range, dtMs);
-      case ScalarCellModel _ -> throw new IllegalArgumentException("a cell model that is written in Java does not run on a device");
+      case EquationModel _, ScalarCellModel _ -> throw new IllegalArgumentException("only the built-in cell models run on a device");
     };
   }
 }

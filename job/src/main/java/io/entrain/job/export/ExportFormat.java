@@ -1,6 +1,7 @@
 package io.entrain.job.export;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.expression.ValueText;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,9 @@ public enum ExportFormat {
   BRIAN2("run-brian2.py"),
   /** Arrays of NumPy, and a script that needs nothing but NumPy. */
   NPZ("run-npz.py", "simulation.py");
+
+  static final String NO_EQUATIONS =
+      "cell_model: a network whose cells are written as equations cannot be exported, only one of lif or glif1 to glif5";
 
   /** Cell models that are also {@code iaf_psc_exp_multisynapse} of NEST. */
   private static final Set<String> SONATA_CELLS = Set.of("lif", "glif1");
@@ -35,6 +39,9 @@ public enum ExportFormat {
    * @throws ConfigException if they cannot
    */
   public void requireCells(String model) {
+    if (model.equals(EquationCellConfig.NAME)) {
+      throw new ConfigException(NO_EQUATIONS);
+    }
     if (this == SONATA && !SONATA_CELLS.contains(model)) {
       throw new ConfigException(
           "cell_model = " + model

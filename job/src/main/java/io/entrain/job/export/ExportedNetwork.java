@@ -1,6 +1,7 @@
 package io.entrain.job.export;
 
 import io.entrain.cell.CellModel;
+import io.entrain.cell.EquationModel;
 import io.entrain.cell.GlifModel;
 import io.entrain.cell.LifModel;
 import io.entrain.cell.NeuronConstants;
@@ -47,7 +48,7 @@ public record ExportedNetwork(
    * @param trained plastic synapses of the whole network
    * @param task task of the trial, from 0
    * @param trial number of the trial among those that {@code entrain test} runs of this task, from 0
-   * @throws ConfigException if there is no such task, or if the cell model is a plugin
+   * @throws ConfigException if there is no such task, or if the cell model is not built in
    */
   public static ExportedNetwork of(Experiment experiment, SynapseTable trained, int task, int trial) {
     int tasks = experiment.tasks().size();
@@ -73,6 +74,7 @@ public record ExportedNetwork(
         GlifModel.Reset reset = new GlifModel.Reset(all(neurons, lif.vre()), new double[neurons], all(neurons, lif.vre()));
         yield new GlifModel(lif.threshold(), membrane, reset, Optional.empty(), Optional.empty(), List.of());
       }
+      case EquationModel _ -> throw new ConfigException(ExportFormat.NO_EQUATIONS);
       case ScalarCellModel _ -> throw new ConfigException("cell_model: a network whose cells are a plugin cannot be exported");
     };
   }

@@ -1,10 +1,12 @@
 package io.entrain.training.experiment;
 
 import io.entrain.cell.CellModel;
+import io.entrain.cell.EquationModel;
 import io.entrain.cell.LifModel;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.ConfigException;
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.GlifConfig;
 import io.entrain.config.LifConfig;
@@ -45,6 +47,10 @@ public final class ConstantsFactory {
           byPopulation(population, lif.threshe(), lif.threshi()),
           byPopulation(population, 1 / lif.tauMemeMs(), 1 / lif.tauMemiMs()));
       case GlifConfig glif -> new GlifCellFactory(population, config.seed()).of(glif);
+      case EquationCellConfig own -> new EquationModel(
+          own.equations(),
+          own.parameters().stream().map(each -> PerNeuronValues.resolve(each.key(), each.values(), population, config.seed()))
+              .toArray(double[][]::new));
       case PluginCellConfig custom -> plugins.loadCellModel(custom.plugin(), config, custom.plugin());
     };
     return new NeuronConstants(

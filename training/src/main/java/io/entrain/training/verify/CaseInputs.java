@@ -3,6 +3,7 @@ package io.entrain.training.verify;
 import io.entrain.cell.CellModel;
 import io.entrain.cell.LifModel;
 import io.entrain.config.CellConfig;
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.GlifConfig;
 import io.entrain.config.LifConfig;
 import io.entrain.config.NeuronValues;
@@ -113,6 +114,7 @@ record CaseInputs(
                     glif.voltageAdaptation(),
                     glif.afterSpikeCurrents()));
       }
+      case EquationCellConfig _ -> throw new CaseParameters.UnsupportedException("a cell model that is written as equations");
       case PluginCellConfig plugin -> throw new CaseParameters.UnsupportedException("cell model " + plugin.plugin().plugin());
     };
   }

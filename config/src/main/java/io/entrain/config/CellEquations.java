@@ -1,0 +1,48 @@
+package io.entrain.config;
+
+import java.util.List;
+
+/**
+ * What a cell computes, as assignments that run in order. The first variables have the indices below. They are followed by the other state
+ * variables, the parameters that differ between neurons, and intermediate results.
+ *
+ * <p>Before and after each list, {@link #POTENTIAL} is in units of {@code potentialScale}, so that the threshold is about 1 above rest, as
+ * in all other cells.
+ *
+ * @param states number of state variables besides the potential
+ * @param variables number of all variables
+ * @param initialPotential the potential before a trial, from the parameters and a standard normal number as {@link #INPUT}
+ * @param begin gives the other state variables their values before a trial
+ * @param step advances the state by one time step, and sets {@link #ABOVE_THRESHOLD}
+ * @param reset follows a spike
+ */
+public record CellEquations(
+    int states, int variables, double potentialScale, Formula initialPotential, List<Assignment> begin, List<Assignment> step,
+    List<Assignment> reset) {
+  public static final int POTENTIAL = 0;
+
+  /** Synaptic currents plus external input, in units of the threshold. */
+  public static final int INPUT = 1;
+
+  /** 0 in the refractory period, otherwise 1. */
+  public static final int NOT_REFRACTORY = 2;
+
+  /** Positive if the condition of the threshold holds, otherwise 0. */
+  public static final int ABOVE_THRESHOLD = 3;
+
+  public static final int FIRST_STATE = 4;
+
+  /** Gives a variable a new value. */
+  public record Assignment(int variable, Formula value) {}
+
+  public CellEquations {
+    begin = List.copyOf(begin);
+    step = List.copyOf(step);
+    reset = List.copyOf(reset);
+  }
+
+  /** Index of the first parameter that differs between neurons. */
+  public int firstParameter() {
+    return FIRST_STATE + states;
+  }
+}
