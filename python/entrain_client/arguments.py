@@ -1,18 +1,31 @@
 """Converts the arguments of calls to what the command reads."""
 
 import numbers
+import os
 from pathlib import Path
 from typing import Any, Dict, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
-from . import alignment
+from . import alignment, units
 from .command import EntrainError
+from .tables import read_column
 from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
+
+
+def array(name: str, given: Any) -> np.ndarray:
+    """The numbers in an array, a sparse matrix, a DataFrame or nested lists."""
+    try:
+        values = np.asarray(given.toarray() if hasattr(given, "tocoo") else given)
+        if values.ndim > 0 and values.dtype.kind in "biufO":
+            return values if values.dtype.kind in "iuf" else values.astype(float)
+    except (TypeError, ValueError):
+        pass
+    raise TypeError(f"{name}: takes a file or an array of real numbers, which this {type(given).__name__} is not")
 
 
 def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
@@ -23,6 +36,41 @@ def neurons(name: str, given: Neurons, directory: Path) -> Optional[str]:
         raise EntrainError(f"{directory}: has no network; run init() first")
     with h5py.File(directory / "wpIndexIn.h5", "r") as file:
         chosen = alignment.of(directory).indices(name, given, len(file["wpIndexIn/offsets"]) - 1)
+    return _listed(name, chosen)
+
+
+def rows(name: str, given: Neurons, recording: object = None, directory: Optional[Path] = None) -> Optional[str]:
+    """A filter expression for neurons of a network that is still to be made.
+
+    Their ids are those of the ``recording`` if this is a converted one, or else those in the ``neurons.csv`` of the ``directory``.
+    """
+    if given is None or isinstance(given, str):
+        return given
+    if not np.iterable(given):
+        raise TypeError(f"{name}: takes a filter expression, a Boolean mask, ids or indices, not a value of the type {type(given).__name__}")
+    known = _units_of(recording) or (alignment.Alignment() if directory is None else alignment.of(directory))
+    if known.ids is not None:
+        return f"rows {_listed(name, units.indices(name, given, known.ids, known.names))} of {len(known.ids)}"
+    values = np.asarray(given if hasattr(given, "shape") else list(given))
+    if values.dtype == bool:
+        return f"rows {_listed(name, units.indices(name, given, np.arange(len(values))))} of {len(values)}"
+    if directory is None or values.dtype.kind not in "iu":
+        raise EntrainError(f"{name}: the ids of the neurons are not known here; give a filter expression or a Boolean mask")
+    return f"rows {_listed(name, units.indices(name, given, np.arange(max(len(values), 1 + values.max(initial=0)))))}"
+
+
+def _units_of(recording: object) -> Optional[alignment.Alignment]:
+    """The ids in a converted recording; None for anything else."""
+    if not isinstance(recording, (str, os.PathLike)) or not h5py.is_hdf5(recording):
+        return None
+    with h5py.File(recording, "r") as source:
+        if "targets" not in source.attrs or "tasks" not in source:
+            return None
+        columns = {name: read_column(name, source["neurons"][name].asstr()[:]) for name in ("id", "name") if f"neurons/{name}" in source}
+        return alignment.Alignment(ids=columns.get("id", np.arange(source["rates"].shape[2])), names=columns.get("name"))
+
+
+def _listed(name: str, chosen: np.ndarray) -> str:
     if chosen.size == 0:
         raise EntrainError(f"{name}: selects no neuron")
     # Runs of consecutive neurons keep the command line short.
@@ -56,8 +104,9 @@ def perturbation(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
     }  # fmt: skip
 
 
-def fit(given: Mapping[str, object]) -> Dict[str, object]:
-    """The options of a fit. ``no_couplings=False`` asks for couplings, whatever the directory has recorded."""
+def fit(given: Mapping[str, Any], recording: object = None) -> Dict[str, object]:
+    """The options of a fit to a recording. ``no_couplings=False`` asks for couplings, whatever the directory has recorded."""
+    given = {**given, "excitatory": rows("excitatory", given.get("excitatory"), recording)}
     refused = given.get("no_couplings")
     return dict(given) if refused is None else {**given, "no_couplings": None, "no_couplings" if refused else "couplings": True}
 

@@ -150,7 +150,7 @@ class Cluster:
         >>> run.wait()
         >>> network = entrain.open(run.fetch())
         """
-        job = jobs.of("fit", {"recording": recording, **arguments.fit(options)})
+        job = jobs.of("fit", {"recording": recording, **arguments.fit(options, recording)})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     @takes(CrossValidateOptions)
@@ -166,7 +166,7 @@ class Cluster:
         **options: "Unpack[CrossValidateOptions]",
     ) -> "Run":
         """Lets the cluster do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
-        job = jobs.of("cross-validate", {"recording": recording, **arguments.fit(options)})
+        job = jobs.of("cross-validate", {"recording": recording, **arguments.fit(options, recording)})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     @takes(SweepOptions)
@@ -187,7 +187,7 @@ class Cluster:
         ``values``: for each parameter, its values, written as in entrain.conf. The other arguments are those of ``entrain sweep``.
         """
         lines = [f"{name} = {', '.join(map(str, each))}" for name, each in (values or {}).items()]
-        job = jobs.of("sweep", {**options, "set": lines + command.texts(options.get("set") or ()), "ntrials": trials})
+        job = jobs.of("sweep", {**options, "set": lines + command.texts("set", options.get("set") or ()), "ntrials": trials})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     @takes(TestOptions)

@@ -1,6 +1,5 @@
 """Experiments in data directories on this machine."""
 
-import contextlib
 import csv
 import itertools
 import json
@@ -18,7 +17,7 @@ from . import alignment, arguments, checkpoints, command, stored
 from .arguments import Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
-from .given_tables import given_table
+from .given_tables import Array, Wiring, saved_sources
 from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
 from .record import Record
 from .results import PerturbationResults, TestResults
@@ -29,9 +28,6 @@ from .synapses import Synapses
 from .tables import Tables, read_table
 from .training import Training
 from .units import Neurons
-
-# Recorded activity: an array, a file, or several files.
-Activity = Union[np.ndarray, str, "os.PathLike[str]", Sequence[Union[str, "os.PathLike[str]"]], None]
 
 PARAMETERS = "entrain.conf"
 _OF_A_FIT = ("fit.json", "test.h5", "spikes.h5")
@@ -83,30 +79,44 @@ class Experiment:
     @takes(InitOptions)
     def init(
         self,
-        rates: Activity = None,
-        targets: Activity = None,
+        rates: Array = None,
+        targets: Array = None,
         *,
         bin: Optional[Time] = None,  # noqa: A002
+        wiring: Wiring = None,
+        static_wiring: Wiring = None,
+        feedforward_rates: Array = None,
+        stimulus: Array = None,
+        neuron_map: Array = None,
+        sigma: Union[float, Array] = None,
+        excitatory: Neurons = None,
+        train_only: Neurons = None,
+        hold_out_neurons: Neurons = None,
         **options: "Unpack[InitOptions]",
     ) -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
         ``rates``, ``targets``: recorded activity to learn, in Hz or as currents: files, or arrays with the shape (time, neurons) or
         (conditions, time, neurons), with one row for each ``learn_every``. ``bin``: the time between rows of rates, for which a new network
-        then gets its parameters. Other options are those of ``entrain init``, such as ``tasks=2``.
+        then gets its parameters. ``feedforward_rates``: the rates of the input neurons, in the same form. ``stimulus``: the external
+        current, in the same form, with rows that divide the time from ``stim_on`` to ``stim_off`` evenly.
 
-        An array is saved in the data directory, so that :meth:`sweep` can use it.
+        ``wiring``, ``static_wiring``: the plastic and the static synapses: a file; an array or a sparse matrix ``matrix[post, pre]`` of
+        weights in ms, or of Booleans for the default weights; a table with the columns ``from``, ``to`` and ``weight``, in which neurons
+        count from 1; or :class:`Synapses`.
+
+        ``neuron_map``: for each neuron, the column that it learns, or -1. ``sigma``: a number, or one for each column. ``excitatory``,
+        ``train_only``, ``hold_out_neurons``: a filter expression, a Boolean mask, ids or indices. Other options are those of
+        ``entrain init``, such as ``tasks=2``.
+
+        Arrays are saved in the data directory, so that :meth:`sweep` can use them.
         """
-        passed: Dict[str, object] = {**options, "bin": arguments.time(bin)}
-        with tempfile.TemporaryDirectory() as temporary, contextlib.ExitStack() as saved:
-            # A directory without parameter file must be empty.
-            folder = self.directory if (self.directory / PARAMETERS).exists() else Path(temporary)
-            for name, given in (("rates", rates), ("targets", targets)):
-                if isinstance(given, np.ndarray):
-                    passed["time_axis"] = "first"
-                    given = saved.enter_context(given_table(folder / f"given-{name}.h5", given))
-                passed[name] = given
-            (report,) = command.run("init", self._ready(), *command.options(passed))
+        given = dict(
+            options, rates=rates, targets=targets, bin=arguments.time(bin), wiring=wiring, static_wiring=static_wiring,
+            feedforward_rates=feedforward_rates, stimulus=stimulus, neuron_map=neuron_map, sigma=sigma, excitatory=excitatory,
+            train_only=train_only, hold_out_neurons=hold_out_neurons)
+        with saved_sources(self._ready(), given) as passed:
+            (report,) = command.run("init", self.directory, *command.options(passed))
         return report
 
     def plan(self, tasks: int = 1) -> Record:
@@ -311,11 +321,11 @@ class Experiment:
         """Measures what the network has learned and how it works. Returns a record of tables, each of which has an array for each column.
 
         ``analysis.neurons.excitation`` is the column ``excitation`` of ``analysis-neurons.csv``; the other tables are ``weights``,
-        ``similarity``, ``eigenvalues`` and ``currents``. Its attribute ``warnings`` is a list. Other options are those of
-        ``entrain analyse``.
+        ``similarity``, ``eigenvalues`` and ``currents``. If some neurons are untrained, ``components`` and ``selectivity`` compare the
+        populations. Its attribute ``warnings`` is a list. Other options are those of ``entrain analyse``.
         """
         (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
-        names = ("neurons", "weights", "similarity", "eigenvalues", "currents")
+        names = ("neurons", "weights", "similarity", "eigenvalues", "currents", *result.get("tables", ()))
         aligned = alignment.of(self.directory)
         tables = {name: aligned.labelled(read_table(self.directory / f"analysis-{name}.csv")) for name in names}
         return Tables(tables, warnings=result.warnings)
@@ -383,7 +393,10 @@ class Experiment:
         return synapses
 
     def static_synapses(self) -> Synapses:
-        """The synapses that do not learn, by presynaptic neuron."""
+        """The synapses that do not learn, by presynaptic neuron. A network without them, such as a fit, has empty rows."""
+        if self.initialised and not (self.directory / "w0Index.h5").exists() and self.param.K == 0:
+            plastic = self.plastic_synapses(0)
+            return Synapses(np.zeros_like(plastic.indptr), plastic.indices[:0], plastic.data[:0], len(plastic), plastic.unit_ids, False)
         return self._synapses("w0Index", "w0Weights")
 
     def covariance(self, neuron: int, checkpoint: Optional[Checkpoint] = None) -> np.ndarray:

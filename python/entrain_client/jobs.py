@@ -17,17 +17,17 @@ def of(kind: str, options: Mapping[str, object]) -> Dict[str, Any]:
             raise EntrainError(f"{name}: is no option of '{kind}' on a cluster")
         path, form = JOB_FIELDS[kind][name]
         *group, field = path.split(".")
-        (job.setdefault(group[0], {}) if group else job)[field] = _converted(value, form)
+        (job.setdefault(group[0], {}) if group else job)[field] = _converted(name, value, form)
     return job
 
 
-def _converted(value: object, form: str) -> object:
+def _converted(name: str, value: object, form: str) -> object:
     if form in ("string", "file"):
-        return ",".join(command.texts(value))
+        return ",".join(command.texts(name, value))
     if form == "names":
-        return [name for text in command.texts(value) for name in text.split(",")]
+        return [part for text in command.texts(name, value) for part in text.split(",")]
     if form == "array":
-        return command.texts(value)
+        return command.texts(name, value)
     return bool(value) if form == "boolean" else value
 
 

@@ -432,7 +432,7 @@ def fit(
     network minus denoised baseline: +0.2 ± 0.6 points
     noise-corrected R² 99.2 % (PSTH baseline 96.5 %, denoised baseline 99.1 %)
     """
-    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(arguments.fit(options), joined=True))
+    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(arguments.fit(options, recording), joined=True))
     return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)
 
 

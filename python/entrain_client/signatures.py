@@ -20,7 +20,8 @@ def takes(options: type) -> Callable[[_Function], _Function]:
         signature = inspect.signature(function)
         *named, rest = signature.parameters.values()
         for name, annotation in options.__annotations__.items():
-            named.append(inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=None, annotation=annotation))
+            if name not in signature.parameters:
+                named.append(inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=None, annotation=annotation))
         setattr(function, "__signature__", signature.replace(parameters=[*named, rest]))
         return function
 

@@ -9,7 +9,7 @@ from .record import Record
 
 
 class Synapses:
-    """Synapses in compressed rows, one row for each neuron.
+    """Synapses in compressed rows, one row for each neuron. :meth:`to_matrix` gives static and plastic ones in the same form.
 
     Row ``i`` has the partners ``indices[indptr[i]:indptr[i + 1]]`` with the weights ``data[indptr[i]:indptr[i + 1]]``, in ms. These are the
     names of SciPy: ``scipy.sparse.csr_matrix((s.data, s.indices, s.indptr), s.shape)`` makes a sparse matrix.
@@ -44,12 +44,34 @@ class Synapses:
         row = slice(self.indptr[neuron], self.indptr[neuron + 1])
         return self.indices[row], self.data[row]
 
-    def toarray(self) -> np.ndarray:
-        """All weights as a full matrix, with 0 where there is no synapse. Only for small networks."""
-        matrix = np.zeros(self.shape, self.data.dtype)
+    def _ends(self) -> Tuple[np.ndarray, np.ndarray]:
+        """The postsynaptic and the presynaptic neuron of each synapse."""
         rows = np.repeat(np.arange(len(self)), np.diff(self.indptr))
-        np.add.at(matrix, (rows, self.indices), self.data)
+        return (rows, self.indices) if self._axes[0] == "post_id" else (self.indices, rows)
+
+    def to_matrix(self, *, sparse: bool = False, inputs: bool = False) -> Any:
+        """The weights in ms, ``matrix[post, pre]``, as :meth:`Experiment.init` and :meth:`Experiment.rewire` take them.
+
+        It has a row and a column for each neuron, and 0 where there is no synapse. ``sparse``: a CSR matrix of SciPy in place of an array.
+        ``inputs``: whether the columns of the feed-forward neurons follow, which only plastic synapses have.
+
+        >>> total = network.static_synapses().to_matrix() + network.plastic_synapses().to_matrix()
+        """
+        shape = self.shape if inputs else (len(self), len(self))
+        post, pre = self._ends()
+        kept = pre < shape[1]
+        if sparse:
+            import scipy.sparse
+
+            return scipy.sparse.csr_matrix((self.data[kept], (post[kept], pre[kept])), shape)
+        matrix = np.zeros(shape, self.data.dtype)
+        np.add.at(matrix, (post[kept], pre[kept]), self.data[kept])
         return matrix
+
+    def toarray(self) -> np.ndarray:
+        """The rows as a full matrix, with 0 where there is no synapse. For static synapses, this is the transpose of :meth:`to_matrix`."""
+        matrix: np.ndarray = self.to_matrix(inputs=True)
+        return matrix if self._axes[0] == "post_id" else matrix.T
 
     def to_pandas(self, matrix: bool = False) -> Any:
         """A DataFrame with a row for each synapse: ``post_id``, ``pre_id`` and ``weight_ms``. Needs pandas.

@@ -11,14 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param to postsynaptic neuron
  * @param weights weight, ms; null: the file has none
  * @param lines line in the file; null: the file has no lines but arrays
+ * @param shape that of the matrix whose elements these are; null: they are only a list
  */
-public record EdgeList(String file, int[] from, int[] to, double @Nullable [] weights, int @Nullable [] lines) {
+public record EdgeList(String file, int[] from, int[] to, double @Nullable [] weights, int @Nullable [] lines, @Nullable Shape shape) {
+  /** A matrix has a row for each postsynaptic neuron, and a column for each presynaptic one, perhaps followed by the feed-forward neurons. */
+  public record Shape(int rows, int columns) {}
+
+  public EdgeList(String file, int[] from, int[] to, double @Nullable [] weights, int @Nullable [] lines) {
+    this(file, from, to, weights, lines, null);
+  }
+
   public int size() {
     return from.length;
   }
 
   /** Where a synapse is in the file, such as {@code line 7}. */
   String place(int edge) {
+    if (lines == null && shape != null) {
+      return "the element [%d, %d]".formatted(to[edge], from[edge]);
+    }
     return lines == null ? "element " + (edge + 1) : "line " + lines[edge];
   }
 

@@ -12,6 +12,9 @@ public final class ListedWiring {
   private final PopulationConfig population;
   private final boolean rowsAreTargets;
 
+  /** The number of neurons from which synapses may come. It includes the feed-forward neurons if a matrix has columns for them. */
+  private final int sources;
+
   /** Row i has the edges {@code order[begin[i]]} to {@code order[begin[i + 1] - 1]}, in ascending order of the partners. */
   private final int[] begin;
 
@@ -22,6 +25,7 @@ public final class ListedWiring {
     this.population = population;
     this.defaults = defaults;
     this.rowsAreTargets = rowsAreTargets;
+    sources = sources(edges, population.neurons(), rowsAreTargets ? population.feedForward() : 0);
     checkNeurons(edges, population.neurons());
     int[] rows = rowsAreTargets ? edges.to() : edges.from();
     partners = rowsAreTargets ? edges.from() : edges.to();
@@ -29,7 +33,7 @@ public final class ListedWiring {
     for (int edge = 0; edge < all.length; edge++) {
       all[edge] = edge;
     }
-    int[] byPartner = sorted(all, partners, begins(partners, population.neurons()));
+    int[] byPartner = sorted(all, partners, begins(partners, sources));
     begin = begins(rows, population.neurons());
     order = sorted(byPartner, rows, begin);
     for (int i = 1; i < order.length; i++) {
@@ -52,8 +56,12 @@ public final class ListedWiring {
     ListedWiring wiring = new ListedWiring(edges, population, true, defaults);
     double[] weights = edges.weights();
     for (int edge = 0; weights != null && edge < edges.size(); edge++) {
+      if (edges.from()[edge] >= population.neurons()) {
+        continue;
+      }
       boolean excitatory = population.isExcitatory(edges.from()[edge]);
-      if (bounds.limited(weights[edge], excitatory) != weights[edge]) {
+      // A weight that has reached its bound in single precision may lie beyond it by a rounding error.
+      if ((float) bounds.limited(weights[edge], excitatory) != (float) weights[edge]) {
         throw edges.refused(
             edge, "has the weight %s from %s neuron %d"
                 .formatted(weights[edge], excitatory ? "excitatory" : "inhibitory", edges.from()[edge] + 1),
@@ -69,22 +77,41 @@ public final class ListedWiring {
     return new ListedWiring(edges, population, false, defaults);
   }
 
+  private static int sources(EdgeList list, int neurons, int feedForward) {
+    EdgeList.Shape shape = list.shape();
+    if (shape == null) {
+      return neurons;
+    }
+    boolean withInputs = shape.columns() == neurons + feedForward && list.weights() != null;
+    if (shape.rows() != neurons || shape.columns() != neurons && !withInputs) {
+      throw new ConfigException(
+          "%s: is a matrix of %d x %d: must be %d x %d (Ncells), with a row for each postsynaptic neuron%s".formatted(
+              list.file(), shape.rows(), shape.columns(), neurons, neurons,
+              feedForward == 0 ? "" : "; " + feedForward + " more columns may have the weights from the feed-forward neurons"));
+    }
+    return shape.columns();
+  }
+
   private void checkNeurons(EdgeList list, int neurons) {
     if (list.weights() == null && defaults.length == 0) {
       throw new ConfigException(list.file() + ": has no column weight: must have one, because the wiring in entrain.conf has no weights");
     }
     for (int edge = 0; edge < list.size(); edge++) {
-      for (int neuron : new int[] {list.from()[edge], list.to()[edge]}) {
-        if (neuron < 0 || neuron >= neurons) {
-          throw list.refused(edge, "names neuron " + (neuron + 1), "must be 1 to " + neurons + ", as in neurons.csv");
-        }
-      }
-      if (list.from()[edge] == list.to()[edge]) {
+      checkNeuron(edge, list.from()[edge], sources);
+      checkNeuron(edge, list.to()[edge], neurons);
+      // Neurons that share their inputs are among them, so the matrix of a network may have a diagonal.
+      if (list.from()[edge] == list.to()[edge] && list.shape() == null) {
         throw list.refused(edge, "connects neuron " + (list.to()[edge] + 1) + " with itself", "must connect two neurons");
       }
       if (list.weights() != null && !Double.isFinite(list.weights()[edge])) {
         throw list.refused(edge, "has the weight " + list.weights()[edge], "must be a finite number");
       }
+    }
+  }
+
+  private void checkNeuron(int edge, int neuron, int neurons) {
+    if (neuron < 0 || neuron >= neurons) {
+      throw edges.refused(edge, "names neuron " + (neuron + 1), "must be 1 to " + neurons + ", as in neurons.csv");
     }
   }
 
@@ -110,10 +137,19 @@ public final class ListedWiring {
     return sorted;
   }
 
-  /** Adds the synapses of a neuron to {@code row}. */
+  /** Adds the synapses of a neuron to {@code row}. If there are columns for the feed-forward neurons, all of these come first. */
   public void fill(int neuron, SynapseRow row) {
     double[] weights = edges.weights();
-    for (int i = begin[neuron]; i < begin[neuron + 1]; i++) {
+    double[] feedForward = new double[sources - population.neurons()];
+    int end = begin[neuron + 1];
+    while (weights != null && end > begin[neuron] && partners[order[end - 1]] >= population.neurons()) {
+      end--;
+      feedForward[partners[order[end]] - population.neurons()] = weights[order[end]];
+    }
+    for (int input = 0; input < feedForward.length; input++) {
+      row.add(population.neurons() + input, feedForward[input]);
+    }
+    for (int i = begin[neuron]; i < end; i++) {
       int partner = partners[order[i]];
       row.add(partner, weights == null ? defaultWeight(neuron, partner) : weights[order[i]]);
     }

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** A table with a row for each neuron or trial. Cells are texts; an empty text means that nothing is known. Immutable. */
 public final class AttributeTable implements Condition.Columns {
   private static final Pattern MISSING = Pattern.compile("|nan|#?n/?a|<na>|null|none|-", Pattern.CASE_INSENSITIVE);
+
+  /** A choice of rows by their numbers from 1, perhaps with the number of all rows, such as {@code rows 1:16,20 of 200}. */
+  private static final Pattern ROWS = Pattern.compile("rows (\\d{1,9}+(?::\\d{1,9}+)?+(?:,\\d{1,9}+(?::\\d{1,9}+)?+)*+)(?: of (\\d{1,9}))?");
 
   private final int rows;
   private final Map<String, String[]> columns;
@@ -223,12 +227,16 @@ public final class AttributeTable implements Condition.Columns {
   }
 
   /**
-   * Whether each row satisfies a condition; see {@link Condition}.
+   * Whether each row satisfies a {@link Condition}, or is in a list such as {@code rows 1:16,20}.
    *
    * @param option where the condition comes from, for messages
    * @throws ConfigException if it is not a condition on the columns of this table
    */
   public boolean[] matching(String option, String condition) {
+    Matcher list = ROWS.matcher(condition.strip());
+    if (list.matches()) {
+      return listed(option, list.group(1), list.group(2));
+    }
     Predicate<UnaryOperator<String>> test;
     try {
       test = Condition.parse(condition, this);
@@ -241,6 +249,22 @@ public final class AttributeTable implements Condition.Columns {
       matches[row] = test.test(column -> text(column, current));
     }
     return matches;
+  }
+
+  private boolean[] listed(String option, String list, @Nullable String total) {
+    if (total != null && Integer.parseInt(total) != rows) {
+      throw new ConfigException("%s: chooses among %s rows: must choose among %d".formatted(option, total, rows));
+    }
+    boolean[] chosen = new boolean[rows];
+    for (String range : list.split(",", -1)) {
+      int[] ends = Arrays.stream(range.split(":", -1)).mapToInt(Integer::parseInt).toArray();
+      int last = ends[ends.length - 1];
+      if (ends[0] < 1 || last < ends[0] || last > rows) {
+        throw new ConfigException("%s: has the rows %s, counted from 1: must be 1 to %d".formatted(option, range, rows));
+      }
+      Arrays.fill(chosen, ends[0] - 1, last, true);
+    }
+    return chosen;
   }
 
   /** The rows that are {@link #matching}. */

@@ -21,9 +21,12 @@ import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
+import io.entrain.recordings.CurrentTable;
 import io.entrain.recordings.RecordedTables;
+import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.plugin.PluginLoader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -89,7 +92,7 @@ public final class ExperimentGenerator {
     });
   }
 
-  /** As {@link #plasticSynapses(TargetPlan, InitialActivity)}, with given synapses between the neurons of the network. */
+  /** As {@link #plasticSynapses(TargetPlan, InitialActivity)}, with given synapses, which may begin with all feed-forward ones. */
   public SynapseTable plasticSynapses(TargetPlan plan, PlasticWiring wiring) {
     RandomStream feedForward = RandomStream.of(config.seed(), "feed-forward-weights");
     int neurons = config.population().neurons();
@@ -97,12 +100,14 @@ public final class ExperimentGenerator {
         config.generators().plasticWiring().plugin(),
         (postsynaptic, row) -> {
           if (plan.isTrained(postsynaptic)) {
-            DrawSequence draws = feedForward.sequence(postsynaptic, 0);
-            for (int source = neurons; source < neurons + config.population().feedForward(); source++) {
-              row.add(source, config.dynamics().synapses().feedForwardWeight() * draws.nextNormal());
-            }
             SynapseRow own = new SynapseRow();
             wiring.synapsesOnto(postsynaptic, own);
+            int inputs = config.population().feedForward();
+            boolean given = inputs > 0 && own.size() >= inputs && own.partner(0) == neurons;
+            DrawSequence draws = feedForward.sequence(postsynaptic, 0);
+            for (int source = neurons; !given && source < neurons + inputs; source++) {
+              row.add(source, config.dynamics().synapses().feedForwardWeight() * draws.nextNormal());
+            }
             row.addAll(own);
           }
         },
@@ -177,6 +182,29 @@ public final class ExperimentGenerator {
       requireNumbers(task, neuron, rows);
     };
     return tables("stimulus", checked, tasks, steps).stream().<TaskStimulus>map(TaskStimulus.Stored::new).toList();
+  }
+
+  /**
+   * The stimulus of each task from a table of the user. Hidden neurons need no columns, and then get none.
+   *
+   * @param undisturbed the number of tasks, the first ones, in which no neurons were stimulated; the others use their stimulus
+   * @throws ConfigException if the table does not fit the network
+   */
+  public List<TaskStimulus> stimulus(CurrentTable given, int tasks, int undisturbed) {
+    int steps = config.time().stimulusRows();
+    RecordedUnits units = RecordedUnits.of(config);
+    given.require(given.rows() <= steps, "must have at most " + steps + " rows, one for each time step from stim_on to stim_off");
+    given.require(
+        List.of(1, units.count(), units.allNeurons()).contains(given.columns()),
+        "must have " + units.allNeurons() + " columns, one for each neuron, or one for all");
+    given.require(
+        List.of(1, undisturbed, tasks).contains(given.conditions()), "must have " + undisturbed + " conditions, or one table for all");
+    TableWriter.Generator held = (task, neuron, rows) -> {
+      double[][] table = given.values()[task % given.conditions()];
+      int column = given.columns() == 1 ? 0 : neuron;
+      Arrays.setAll(rows, step -> column < given.columns() ? table[(int) ((long) step * table.length / steps)][column] : 0);
+    };
+    return tables("stimulus", held, tasks, steps).stream().<TaskStimulus>map(TaskStimulus.Stored::new).toList();
   }
 
   /** Checks the values in the precision in which they are used. */

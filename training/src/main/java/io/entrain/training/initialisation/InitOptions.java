@@ -2,6 +2,7 @@ package io.entrain.training.initialisation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.recordings.CurrentTable;
 import io.entrain.recordings.FeedForwardSource;
 import io.entrain.recordings.TargetSource;
 import io.entrain.training.experiment.ExperimentGenerator;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param wiring what the user says of the wiring besides the parameters
  * @param settings parameters that the user gives besides {@code entrain.conf}
  * @param refinement how the targets are changed at the end
+ * @param stimulus the stimulus; null if a plugin generates it
  */
 public record InitOptions(
     int tasks,
@@ -30,7 +32,8 @@ public record InitOptions(
     NeuronChoice neurons,
     WiringOptions wiring,
     GivenSettings settings,
-    TargetRefinement refinement) {
+    TargetRefinement refinement,
+    @Nullable CurrentTable stimulus) {
   /** The result of each loop lists all tasks, so more of them could not be trained even by the smallest network. */
   public static final int MAX_TASKS = 100_000;
 
@@ -48,7 +51,7 @@ public record InitOptions(
       NeuronChoice neurons,
       WiringOptions wiring,
       GivenSettings settings) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE);
+    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE, null);
   }
 
   /** Options for an initialisation in which a plugin generates the rates of the feed-forward neurons. */
@@ -58,21 +61,27 @@ public record InitOptions(
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */
   public InitOptions with(GivenSettings given) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement, stimulus);
   }
 
   /** The same options with another refinement of the targets. */
   public InitOptions with(TargetRefinement other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, other);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, other, stimulus);
   }
 
   /** The same options with another wiring. */
   public InitOptions with(WiringOptions other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement);
+    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement, stimulus);
   }
 
   /** The same options with another number of threads. */
   public InitOptions with(int number) {
-    return new InitOptions(tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement);
+    return new InitOptions(tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement, stimulus);
+  }
+
+  /** The same options with a stimulus of the user. Unless files have the targets, it also tells the number of tasks. */
+  public InitOptions with(CurrentTable given) {
+    int number = tasks == 0 && targets == null && given.conditions() > 1 ? given.conditions() : tasks;
+    return new InitOptions(number, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, refinement, given);
   }
 }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the synapses of a network from a table with the columns {@code from}, {@code to} and, if weights are known, {@code weight}; or from
- * arrays of these names, in one group of a file. Neurons are numbered from 1.
+ * arrays of these names, in one group of a file. Neurons are numbered from 1. An array {@code shape} beside them says that they are the
+ * elements of a matrix.
  */
 public final class EdgeFile {
   private static final String NUMBERS = "with the numbers of neurons, from 1";
@@ -125,7 +126,17 @@ public final class EdgeFile {
               from.length, to.length, weights == null ? "" : " and " + weights.length + " in weight"),
           "must have as many in each");
     }
-    return new EdgeList(file.path().toString(), from, to, weights, null);
+    return new EdgeList(file.path().toString(), from, to, weights, null, shape(arrays, groups.getFirst()));
+  }
+
+  private static EdgeList.@Nullable Shape shape(List<NamedArray> arrays, String group) throws IOException {
+    for (NamedArray array : arrays) {
+      if (array.group().equals(group) && array.last().equals("shape")) {
+        double[] sizes = array.readable().numbers();
+        return sizes.length == 2 ? new EdgeList.Shape((int) sizes[0], (int) sizes[1]) : null;
+      }
+    }
+    return null;
   }
 
   private static Optional<NamedArray> find(List<NamedArray> arrays, String group, Meaning meaning) {

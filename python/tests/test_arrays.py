@@ -1,0 +1,116 @@
+"""Arrays, matrices and tables go in and come out. The tests need the entrain command, pandas and SciPy."""
+
+import tempfile
+import unittest
+import warnings
+import zipfile
+from pathlib import Path
+from typing import Any, Dict
+
+import h5py
+import numpy as np
+import pandas as pd
+import scipy.sparse
+
+import entrain_client as entrain
+
+STORED = Path(__file__).resolve().parents[2] / "training/src/test/resources/releases/jobs"
+N = 32
+SMALL: Dict[str, Any] = dict(
+    Ncells=N, K=4, L=4, LX=3, dt="0.5 ms", refrac="0.5 ms", stim_on="20 ms", stim_off="40 ms", train_duration="200 ms", learn_every="20 ms",
+    u0_skip_time="50 ms", seed=1)
+
+
+class WithNetworks(unittest.TestCase):
+    def setUp(self) -> None:
+        temporary = tempfile.TemporaryDirectory()
+        self.addCleanup(temporary.cleanup)
+        self.folder = Path(temporary.name)
+        self.random = np.random.default_rng(1)
+        warnings.simplefilter("ignore", entrain.EntrainWarning)
+
+    def network(self, name: str = "network", **sources: Any) -> entrain.Experiment:
+        network = entrain.open(self.folder / name, **SMALL)
+        network.init(**sources)
+        return network
+
+    def weights(self) -> np.ndarray:
+        """They have single precision, as those of a network."""
+        weights: np.ndarray = (self.random.random((N, N)) < 0.2) * self.random.normal(size=(N, N)) * (1 - np.eye(N))
+        return weights.astype(np.float32)
+
+
+class SourcesTest(WithNetworks):
+    def test_should_take_synapses_in_each_form_and_return_them_in_the_same_orientation(self) -> None:
+        weights = self.weights()
+        post, pre = np.nonzero(weights)
+        table = pd.DataFrame({"from": pre + 1, "to": post + 1, "weight": weights[post, pre], "note": "measured"})
+        table.to_csv(self.folder / "synapses.csv", index=False)
+        forms = [weights, scipy.sparse.csc_matrix(weights), table, table.to_dict("list"), self.folder / "synapses.csv"]
+        for number, form in enumerate(forms):
+            network = self.network(f"network{number}", wiring=form, static_wiring=form)
+            np.testing.assert_array_equal(network.plastic_synapses().to_matrix(), weights)
+            np.testing.assert_array_equal(network.static_synapses().to_matrix(sparse=True).toarray(), weights)
+        np.testing.assert_array_equal(network.static_synapses().toarray(), weights.T)
+
+    def test_should_take_the_synapses_of_another_network(self) -> None:
+        first = self.network()
+        first.train(2).wait()
+        plastic, static = first.plastic_synapses(), first.static_synapses()
+        self.assertTrue(plastic.to_matrix(inputs=True)[:, N:].any())
+        forms: Any = [lambda each: each, lambda each: each.to_pandas(), lambda each: each.to_pandas(matrix=True)]
+        for number, form in enumerate(forms):
+            second = self.network(f"second{number}", wiring=form(plastic), static_wiring=form(static))
+            np.testing.assert_array_equal(second.plastic_synapses().to_matrix(inputs=True), plastic.to_matrix(inputs=True))
+            np.testing.assert_array_equal(second.static_synapses().to_matrix(), static.to_matrix())
+
+    def test_should_give_the_default_weights_to_a_boolean_matrix(self) -> None:
+        connected = self.weights() != 0
+        weights = self.network(static_wiring=connected).static_synapses().to_matrix()
+        np.testing.assert_array_equal(np.sign(weights), connected * np.where(np.arange(N) < N / 2, 1, -1))
+
+    def test_should_learn_the_same_from_arrays_as_from_files(self) -> None:
+        arrays = dict(
+            rates=5 + 10 * self.random.random((10, 20)), feedforward_rates=10 * self.random.random((10, 3)),
+            neuron_map=np.r_[np.arange(20)[::-1], np.full(N - 20, -1)], sigma=np.linspace(0.2, 0.4, 20))
+        given = self.network(**{**arrays, "rates": pd.DataFrame(arrays["rates"]), "sigma": arrays["sigma"].tolist()})
+        with h5py.File(self.folder / "all.h5", "w") as file:
+            file.update(arrays)
+        files = {name: f"{self.folder}/all.h5:/{name}" for name in arrays}
+        read = self.network("read", **{**files, "rates": self.folder / "all.h5"}, dataset="rates")
+        np.testing.assert_array_equal(given.targets(), read.targets())
+        np.testing.assert_array_equal(given.simulate(2, seed=1).times_s, read.simulate(2, seed=1).times_s)
+        self.assertEqual(list(given.sweep(loops=1, seeds=1, trials=2).state), ["complete"])
+
+    def test_should_take_excitatory_neurons_as_a_mask_or_as_indices(self) -> None:
+        odd = np.arange(N) % 2 == 1
+        for name, given in (("mask", odd), ("indices", np.flatnonzero(odd))):
+            signs = np.sign(self.network(name, excitatory=given).static_synapses().to_matrix().sum(0))
+            np.testing.assert_array_equal(signs, np.where(odd, 1, -1))
+        self.assertRaisesRegex(entrain.EntrainError, "among 33 rows: must choose among 32", self.network, excitatory=np.r_[odd, False])
+
+    def test_should_name_the_argument_in_a_refusal_and_leave_no_file(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, r"^wiring: is a matrix of 8 x 8: must be 32 x 32"):
+            self.network(wiring=self.weights()[:8, :8])
+        weights = self.weights()
+        weights[2, 5] = np.nan
+        self.assertRaisesRegex(entrain.EntrainError, r"^static_wiring: the element \[2, 5\] has the weight NaN", self.network, static_wiring=weights)
+        self.assertEqual(list(self.folder.glob("network/*given*")), [])
+
+    def test_should_raise_a_type_error_for_anything_else(self) -> None:
+        for name in ("rates", "wiring", "stimulus", "neuron_map", "sigma", "excitatory", "connect", "dataset"):
+            self.assertRaisesRegex(TypeError, f"^{name}: takes", self.network, **{name: object()})
+        self.assertRaisesRegex(TypeError, "^connect: takes", self.network, connect=self.weights())
+        self.assertRaisesRegex(TypeError, "^events: takes", entrain.fit, self.folder / "fit", "session.h5", events=np.zeros(3))
+
+    def test_should_return_components_only_if_the_analysis_has_them(self) -> None:
+        rates = 5 + 10 * self.random.random((10, N))
+        network = self.network(rates=rates, train_only=np.arange(N) < 10)
+        self.assertIn("untrained inhibitory", network.analyse(2).components.population)
+        (network.directory / "neurons.csv").unlink()
+        network.init(rates=rates)
+        self.assertNotIn("components", network.analyse(2))
+
+
+if __name__ == "__main__":
+    unittest.main()
