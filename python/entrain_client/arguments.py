@@ -8,13 +8,15 @@ from typing import Any, Dict, Mapping, Optional, Sequence, Tuple, Union
 import h5py
 import numpy as np
 
-from . import alignment, units
+from . import alignment, command, units
 from .command import EntrainError
 from .tables import read_column
 from .units import Neurons
 
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
+# Neurons and their current, which is a number or an array; or an array for all neurons.
+Drive = Union[Tuple[Neurons, Any], np.ndarray, None]
 
 
 def array(name: str, given: Any) -> np.ndarray:
@@ -97,11 +99,31 @@ def perturbation(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
     period = options.pop("during_s", None)
     begin, end = (None, None) if period is None else period
     drive = options.get("drive")
+    if drive is not None:
+        chosen, current = _drive(drive)
+        if np.ndim(current) > 0 or isinstance(current, os.PathLike):
+            if options.get("drive_pattern") is not None:
+                raise EntrainError("drive_pattern: multiplies the current of drive, which must then be a number")
+            current, options["drive_pattern"] = 1, current
+        drive = f"{neurons('drive', chosen, network)}: {command.texts('drive', current)[0]}"
     return {
         **options, "from": time(begin), "to": time(end), "silence": neurons("silence", options.get("silence"), network),
-        "drive": None if drive is None else f"{neurons('drive', drive[0], network)}: {drive[1]}",
-        **changed_inputs(options.get("shift"), options.get("strength"), options.get("mix")),
+        "drive": drive, **changed_inputs(options.get("shift"), options.get("strength"), options.get("mix")),
     }  # fmt: skip
+
+
+def _drive(given: Any) -> Tuple[Neurons, Any]:
+    """The neurons and their currents. An array alone is for all neurons, or for those whose ids label it."""
+    is_pair = isinstance(given, (tuple, list)) and len(given) == 2
+    if not is_pair and np.ndim(given) == 0:
+        raise TypeError(f"drive: takes neurons and a current, such as ('10%', 0.2), or an array of currents, not {given!r}")
+    chosen, current = given if is_pair else (None, given)
+    labels = current.axes[-1] if hasattr(current, "axes") else None
+    if labels is not None and labels.name in ("unit_id", "id"):
+        if is_pair:
+            raise EntrainError("drive: the labels of these currents name their neurons already; give them alone, or their to_numpy()")
+        return labels, current
+    return chosen if is_pair else "neuron > 0", current
 
 
 def fit(given: Mapping[str, Any], recording: object = None) -> Dict[str, object]:

@@ -14,9 +14,10 @@ from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, T
 import numpy as np
 
 from . import arguments, command, http_download, http_upload, jobs, scan_request, transfer
-from .arguments import Time
+from .arguments import Drive, Time
 from .command import EntrainError
 from .document import document_of
+from .given_tables import saved_perturbation
 from .http_connection import Connection, NoNodeAnswersError
 from .options import CrossValidateOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
@@ -218,7 +219,7 @@ class Cluster:
         trials: Optional[int] = None,
         *,
         silence: Neurons = None,
-        drive: Optional[Tuple[Neurons, float]] = None,
+        drive: Drive = None,
         cut: Optional[str] = None,
         during_s: Optional[Tuple[Time, Time]] = None,
         shift: Union[str, Tuple[str, float], None] = None,
@@ -237,8 +238,8 @@ class Cluster:
         """
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         network = scan_request.networks(Path(directory))[0][1]
-        job = jobs.of("perturb", arguments.perturbation({"ntrials": trials, **change, **options}, network))
-        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
+        with saved_perturbation({"ntrials": trials, **change, **options}, network) as given:
+            return self._submit(directory, {"job": jobs.of("perturb", given)}, priority, nodes, send_as, key)
 
     def submit_scan(self, directory: Union[str, Path], trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> "Run":
         """Lets the cluster do what :meth:`Experiment.scan` does, for a network or a cross-validation, and returns the run.

@@ -14,10 +14,10 @@ import h5py
 import numpy as np
 
 from . import alignment, arguments, checkpoints, command, stored
-from .arguments import Time
+from .arguments import Drive, Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
-from .given_tables import Array, Wiring, saved_sources
+from .given_tables import Array, Wiring, saved_perturbation, saved_sources
 from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
 from .record import Record
 from .results import PerturbationResults, TestResults
@@ -171,7 +171,7 @@ class Experiment:
         restore: Optional[Checkpoint] = None,
         hidden: bool = False,
         silence: Neurons = None,
-        drive: Optional[Tuple[Neurons, float]] = None,
+        drive: Drive = None,
         cut: Optional[str] = None,
         during_s: Optional[Tuple[Time, Time]] = None,
         shift: Optional[Tuple[str, float]] = None,
@@ -225,7 +225,7 @@ class Experiment:
         self,
         trials: Optional[int] = None,
         silence: Neurons = None,
-        drive: Optional[Tuple[Neurons, float]] = None,
+        drive: Drive = None,
         cut: Optional[str] = None,
         *,
         shift: Optional[Tuple[str, float]] = None,
@@ -243,6 +243,10 @@ class Experiment:
         the event that the recorded trials are aligned to, or as texts such as ``"go+100ms"``; by default, it lasts for the whole
         trial.
 
+        The current of ``drive`` may be an array: (neurons), in the order of the chosen neurons; (time, neurons); or (time, 1) for all of
+        them. Its rows divide ``during_s`` evenly, by default the learned window. An array alone is for all neurons, or for those whose
+        ``unit_id`` labels it. ``drive_pattern``: such an array, which multiplies a current that is a number.
+
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
         others.
@@ -253,7 +257,8 @@ class Experiment:
         """
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         given: Dict[str, object] = {"ntrials": trials, "no_plot": True, **change, **options}
-        shown, *_ = command.run("perturb", self._ready(), *command.options(arguments.perturbation(given, self.directory), joined=True))
+        with saved_perturbation(given, self._ready()) as passed:
+            shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
         return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
     def scan(
@@ -276,6 +281,8 @@ class Experiment:
         list of filters or sets of neurons; a list of numbers is one set. ``during_s``: a list of periods. ``drive``, ``shift`` and
         ``strength``: a pair, in which both parts may be lists. ``name``: that under which :meth:`Scan.open` finds it again. Other options
         are those of ``entrain perturb``, such as ``spikes="all"``.
+
+        The numbers of ``drive`` multiply a ``drive_pattern``, if there is one.
 
         Each perturbation is stored as soon as it is complete. A repeated call simulates all of them again.
 

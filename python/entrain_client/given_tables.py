@@ -4,13 +4,14 @@ import contextlib
 import numbers
 import os
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple, Union, cast
 
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, units
+from . import alignment, arguments, command, sessions, units
 from .command import EntrainError
+from .messages import folder_for_arguments
 from .synapses import Synapses
 
 # Numbers: a file, several files, or an array. Anything that NumPy converts to an array will do, and so will a sparse matrix.
@@ -57,6 +58,21 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
                 message = message.replace(f"{file}: dataset /table ", f"{name} ").replace(str(file), name)
             error.args = (message,)
             raise
+
+
+@contextlib.contextmanager
+def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict[str, object]]:
+    """As ``arguments.perturbation``, with temporary files for a pattern of currents and for a table of perturbations."""
+    options = arguments.perturbation(given, network)
+    pattern, table = options.get("drive_pattern"), options.get("perturbations")
+    with folder_for_arguments() as folder:
+        if not _is_option("drive_pattern", pattern):
+            name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
+            options["drive_pattern"] = file = Path(folder, f"{name}.npy")
+            np.save(file, np.ascontiguousarray(arguments.array(name, pattern), float))
+        if hasattr(table, "keys"):
+            options["perturbations"] = sessions.save_columns(cast(Any, table), Path(folder, "perturbations.csv"))
+        yield options
 
 
 def _is_option(name: str, given: object) -> bool:

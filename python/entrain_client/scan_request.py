@@ -73,9 +73,11 @@ def _pairs(kind: str, given: Any) -> List[Tuple[Any, float]]:
     """All combinations of the neurons or events and the numbers in a pair. Rounding keeps those of ``np.arange`` short."""
     try:
         targets, values = given
-        amounts = np.atleast_1d(np.asarray(values, dtype=float)).ravel()
+        amounts = np.atleast_1d(np.asarray(values, dtype=float))
     except (TypeError, ValueError):
         raise EntrainError(f"{kind} = {given!r}: must be a pair, in which each part may be a list, such as {_PAIRS[kind]}") from None
+    if amounts.ndim > 1:
+        raise EntrainError(f"{kind}: a scan takes a list of numbers; a current for each time and neuron is its drive_pattern")
     return [(target, round(float(amount), 9)) for target in _sets(targets) for amount in amounts]
 
 

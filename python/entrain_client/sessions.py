@@ -46,7 +46,7 @@ def session_file(
     elif hasattr(session, "to_csv") and getattr(session, "ndim", 0) == 2:
         return _save_table(session, _for_each_spike(session, units), folder / "session.csv")
     elif isinstance(session, Mapping) and _unit_column(session) and has_time_column(session):
-        return _save_columns({**session, **_for_each_spike(session, units)}, folder / "session.csv")
+        return save_columns({**session, **_for_each_spike(session, units)}, folder / "session.csv")
     elif hasattr(session, "time_support") and hasattr(session, "d"):
         _save_frame(session, file)
         keys = list(getattr(session, "columns", ())) or None
@@ -148,7 +148,7 @@ def trials_file(trials: Trials, folder: Path) -> str:
         return os.fspath(trials)
     table = trials.as_dataframe() if hasattr(trials, "as_dataframe") else trials
     renamed = {name: other for name, other in _PYNAPPLE_NAMES.items() if other not in table.keys()}
-    return str(_save_columns({renamed.get(name, name): table[name] for name in table.keys()}, folder / "trials.csv"))
+    return str(save_columns({renamed.get(name, name): table[name] for name in table.keys()}, folder / "trials.csv"))
 
 
 def stimulations_file(stimulations: Trials, folder: Path) -> str:
@@ -160,7 +160,7 @@ def stimulations_file(stimulations: Trials, folder: Path) -> str:
         columns[name] = [arguments.time(cell) for cell in columns[name]]
     if "units" in columns:
         columns["units"] = [", ".join(map(str, cell)) if np.ndim(cell) else cell for cell in columns["units"]]
-    return str(_save_columns(columns, folder / "stimulations.csv"))
+    return str(save_columns(columns, folder / "stimulations.csv"))
 
 
 def cells_of(column: Iterable[Any]) -> List[Any]:
@@ -172,7 +172,7 @@ def cells_of(column: Iterable[Any]) -> List[Any]:
         for cell in column]
 
 
-def _save_columns(table: Mapping[str, Any], file: Path) -> Path:
+def save_columns(table: Mapping[str, Any], file: Path) -> Path:
     columns = {name: cells_of(cells) for name, cells in table.items()}
     if len({len(cells) for cells in columns.values()}) > 1:
         lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())

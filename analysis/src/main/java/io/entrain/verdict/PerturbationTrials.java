@@ -103,7 +103,7 @@ public final class PerturbationTrials {
     }
     List<Light> own = lights.get().stream().filter(light -> hasNeuronsOf(question, light.first()))
         .sorted(Comparator.comparingDouble(light -> -light.loss())).toList();
-    Optional<EffectVerdict> verdict = question.change() instanceof Change.Drive(var _, double current)
+    Optional<EffectVerdict> verdict = question.change() instanceof Change.Drive(var _, double current, var _)
         ? ofDriving(question, current, group, own)
         : ofSilencing(question, group, own);
     return verdict.orElse(EffectVerdict.of(group, Reason.NO_TRIALS));

@@ -75,6 +75,20 @@ record HardwareChoice(int gpus, String obstacle) {
     return new HardwareChoice(0, obstacle.orElseThrow());
   }
 
+  /**
+   * Processors in place of the chosen hardware, for work that GPUs cannot do.
+   *
+   * @throws ConfigException if the context insists on GPUs
+   */
+  static Backend processorsBecause(String obstacle, Backend chosen, JobContext context) {
+    if (context.insistsOnGpus()) {
+      throw new ConfigException("`gpu`=" + context.gpus() + ": " + obstacle);
+    } else if (!chosen.name().equals(Backend.CPU)) {
+      context.listener().processorsUsed(obstacle);
+    }
+    return Backend.processors();
+  }
+
   /** Does work on this hardware. If a GPU fails, says so and does the work again on processors, unless the context insists on GPUs. */
   static <T> T run(Backend backend, Function<Backend, T> work, JobContext context) {
     try {

@@ -5,6 +5,7 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.expression.ValueText;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
@@ -125,7 +126,7 @@ public final class PerturbJob {
     List<PerturbationChoice> choices =
         PerturbationNames.assign(RequestedPerturbations.of(request, StoredNetwork.in(request.directory)), folders);
     OutputCheck check = TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
-        .reading(Stream.of(request.perturbations, request.recording).filter(Objects::nonNull).toList());
+        .reading(Stream.of(request.perturbations, request.recording, request.drivePattern).filter(Objects::nonNull).toList());
     for (Path folder : folders) {
       for (PerturbationChoice choice : choices) {
         check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
@@ -152,6 +153,9 @@ public final class PerturbJob {
     ExperimentDirectory directory = ExperimentDirectory.open(path);
     ExperimentConfig config = directory.loaded().experiment();
     Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
+    if (choices.stream().anyMatch(choice -> choice.change().variesInTime())) {
+      backend = HardwareChoice.processorsBecause(NeuronPerturbation.COURSE_NEEDS_PROCESSORS, backend, reporter.context());
+    }
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     SpikeFormat spikes = request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat);
     PerturbationOptions options = new PerturbationOptions(

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
+import io.entrain.perturbation.DrivePattern;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -43,13 +45,22 @@ public final class RequestedPerturbations {
   }
 
   private static List<PerturbationChoice> read(PerturbRequest request, Optional<RecordedTrials> recorded) {
+    DrivePattern pattern = request.drivePattern == null ? null : DrivePattern.read(request.drivePattern);
+    UnaryOperator<Change> withPattern = change -> {
+      if (pattern == null) {
+        return change;
+      } else if (change instanceof Change.Drive drive) {
+        return drive.times(pattern);
+      }
+      throw new ConfigException("`drive_pattern`: multiplies the current of `drive`, and does not apply to " + change.option());
+    };
     if (request.perturbations != null) {
-      return PerturbationFile.read(request.perturbations, recorded);
+      return PerturbationFile.read(request.perturbations, recorded, withPattern);
     }
     Map.Entry<String, String> option = request.change.given().entrySet().iterator().next();
     String from = PerturbationTimes.translate("`from`", request.from, recorded);
     String to = PerturbationTimes.translate("`to`", request.to, recorded);
-    return List.of(PerturbationChoice.of("", Change.parse(option.getKey(), option.getValue()), from, to, recorded));
+    return List.of(PerturbationChoice.of("", withPattern.apply(Change.parse(option.getKey(), option.getValue())), from, to, recorded));
   }
 
   private static Stream<String> times(PerturbRequest request) {

@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -63,16 +65,23 @@ final class ControlSets {
 
   /** Draws a set; its number, from 0, determines which. */
   BitSet draw(int number) {
-    DrawSequence draws = random.sequence(number, 0);
     BitSet set = new BitSet();
+    originals(number).keySet().forEach(set::set);
+    return set;
+  }
+
+  /** For each neuron of a set, the chosen one that it stands for. */
+  Map<Integer, Integer> originals(int number) {
+    DrawSequence draws = random.sequence(number, 0);
+    Map<Integer, Integer> originals = new HashMap<>();
     for (boolean excitatory : new boolean[] {true, false}) {
       List<Candidate> others = new ArrayList<>(
           members(population, excitatory).filter(neuron -> !chosen.get(neuron))
               .mapToObj(neuron -> new Candidate(neuron, ratesHz[neuron])).sorted(Comparator.comparingDouble(Candidate::rateHz)).toList());
       members(population, excitatory).filter(chosen::get)
-          .forEach(neuron -> set.set(others.remove(near(ratesHz[neuron], others, draws)).neuron()));
+          .forEach(neuron -> originals.put(others.remove(near(ratesHz[neuron], others, draws)).neuron(), neuron));
     }
-    return set;
+    return originals;
   }
 
   /** Index of a random one of the neurons that are nearest in rate. */

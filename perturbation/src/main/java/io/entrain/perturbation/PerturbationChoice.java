@@ -88,7 +88,12 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     /** Such as {@code drive area == "ALM": 0.2}. */
     @JsonValue
     default String text() {
-      return option().substring(2) + " " + condition() + (this instanceof Drive drive ? ": " + ValueText.plain(drive.current()) : "");
+      return option().substring(2) + " " + condition() + (this instanceof Drive drive ? ": " + drive.amount() : "");
+    }
+
+    /** Whether it is a drive whose current changes during the perturbation. */
+    default boolean variesInTime() {
+      return this instanceof Drive(String _, double _, DrivePattern pattern) && pattern != null && pattern.variesInTime();
     }
 
     /**
@@ -108,21 +113,39 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
      *
      * @param condition condition on the neurons, or a percentage of them
      * @param current the current, in units of the threshold
+     * @param pattern multiplies it; null: all of the neurons get the same constant current
      */
-    record Drive(String condition, double current) implements Change {
+    record Drive(String condition, double current, @Nullable DrivePattern pattern) implements Change {
       public Drive {
         if (!Double.isFinite(current)) {
           throw new ConfigException("--drive " + condition + ": " + current + ": the current must be a finite number");
         }
       }
 
-      /** Reads {@code CONDITION: CURRENT}. */
+      public Drive(String condition, double current) {
+        this(condition, current, null);
+      }
+
+      /** Reads {@code CONDITION: CURRENT}, which the checksum of a pattern may follow. */
       public static Drive parse(String text) {
         InputChange.Pair pair = InputChange.Pair.of("--drive", text, "neurons and a current, such as \"area == 'ALM': 0.2\"");
-        if (!ValueText.isNumber(pair.value())) {
+        String[] amount = pair.value().split(DrivePattern.TIMES, 2);
+        if (!ValueText.isNumber(amount[0])) {
           throw pair.wrong();
         }
-        return new Drive(pair.name(), Double.parseDouble(pair.value()));
+        return new Drive(pair.name(), Double.parseDouble(amount[0]), amount.length == 1 ? null : new DrivePattern(amount[1], null));
+      }
+
+      /** The same drive with a pattern. */
+      public Drive times(DrivePattern given) {
+        if (pattern != null && !pattern.checksum().equals(given.checksum())) {
+          throw new ConfigException("`drive_pattern`: has the checksum " + given.checksum() + ", but `drive` names " + pattern.checksum());
+        }
+        return new Drive(condition, current, given);
+      }
+
+      private String amount() {
+        return ValueText.plain(current) + (pattern == null ? "" : DrivePattern.TIMES + pattern.checksum());
       }
 
       @Override
@@ -148,12 +171,13 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
    * Reads the times as {@link #timeMs} does. Without a name, the files are named after the times as they are given here if one of them
    * counts from an event.
    *
-   * @param from when the change begins; null: with the trial
+   * @param from when the change begins; null: with the trial, or for a drive that varies in time, with the targets
    * @param prefix what stands before {@code from} and {@code to} in messages
    */
   public static PerturbationChoice of(
       String name, Change change, @Nullable String from, @Nullable String to, String prefix, Optional<RecordedTrials> trials) {
-    Double fromMs = from == null ? null : (Double) timeMs(prefix + "from", from, trials);
+    Double usualFromMs = change.variesInTime() ? Double.valueOf(0) : null;
+    Double fromMs = from == null ? usualFromMs : (Double) timeMs(prefix + "from", from, trials);
     Double toMs = to == null ? null : (Double) timeMs(prefix + "to", to, trials);
     String times = (from == null ? "" : " from " + from) + (to == null ? "" : " to " + to);
     boolean afterEvent =

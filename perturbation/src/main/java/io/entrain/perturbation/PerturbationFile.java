@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +26,18 @@ public final class PerturbationFile {
    * @throws ConfigException if a row is not a perturbation; the message begins with its number
    */
   public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials) {
+    return read(file, trials, UnaryOperator.identity());
+  }
+
+  /** As the other method. {@code complete}: adds to each change what the table cannot hold. */
+  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, UnaryOperator<Change> complete) {
     AttributeTable table = AttributeCsv.read(file);
     // A time may have a decimal comma, but 9,10 are two neurons.
     AttributeTable changes = AttributeCsv.readTexts(file);
     List<PerturbationChoice> choices = new ArrayList<>();
     for (int row = 0; row < table.rows(); row++) {
       try {
-        choices.add(choice(table, changes, row, trials));
+        choices.add(choice(table, changes, row, trials, complete));
       } catch (ConfigException e) {
         throw new ConfigException(file + ", perturbation " + (row + 1) + ": " + e.getMessage(), e);
       }
@@ -64,12 +70,12 @@ public final class PerturbationFile {
   }
 
   private static PerturbationChoice choice(
-      AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials) {
+      AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials, UnaryOperator<Change> complete) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
     if (given.size() != 1) {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
     }
-    Change change = Change.parse(given.getFirst(), changes.text(given.getFirst(), row));
+    Change change = complete.apply(Change.parse(given.getFirst(), changes.text(given.getFirst(), row)));
     if (change instanceof Change.Silence || change instanceof Change.Drive) {
       requireKnownTimes(table);
     }

@@ -56,6 +56,7 @@ import java.util.stream.Stream;
  *     {@link Recovery} in each bin, its standard error, both in its final period, and this period</td></tr>
  * <tr><td>{@code recovery_draws} (draws), {@code time_jump} (2)</td><td>if there are any: the recovery for random sets of neurons, and the
  *     share and the lag of a {@link TimeJump}</td></tr>
+ *   <tr><td>{@code drive_pattern} (rows, columns)</td><td>if there is one: the {@link DrivePattern}, as it was given</td></tr>
  * </table>
  */
 public final class PerturbationResultsFile {
@@ -212,6 +213,9 @@ public final class PerturbationResultsFile {
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
     if (!recovery.draws().isEmpty()) {
       writer.doubles("recovery_draws", recovery.draws().stream().mapToDouble(Double::doubleValue).toArray());
+    }
+    if (results.choice().change() instanceof PerturbationChoice.Change.Drive drive && drive.pattern() != null) {
+      writer.array("drive_pattern", drive.pattern().factors().values()[0]);
     }
     results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
     results.weights().addTo(writer)

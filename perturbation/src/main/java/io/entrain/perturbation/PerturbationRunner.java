@@ -203,7 +203,7 @@ public final class PerturbationRunner {
       BitSet set = sets.draw(control);
       controls.add(NeuronSet.of(set, ratesHz, units));
       List<TrialPairs> responses =
-          reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, neurons)), null));
+          reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, sets.originals(control), config)), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
     int[] others = PlannedPerturbation.others(perturbation.neurons(), units);
@@ -236,7 +236,7 @@ public final class PerturbationRunner {
     total += DRAWS * trials * experiment.tasks().size();
     List<RecoveryMeter.Draw> draws = new ArrayList<>();
     for (int draw = 0; draw < DRAWS; draw++) {
-      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), neurons));
+      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), Map.of(), config));
       int first = draw % (options.trials() / trials) * trials;
       draws.add(new RecoveryMeter.Draw(first, byTask(simulate(intact, List.of(bins), first, trials, change, null), 0)));
     }
@@ -253,7 +253,7 @@ public final class PerturbationRunner {
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
   private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {
-    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), neurons));
+    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config));
     SpikeFormat format = options.spikes();
     if (format == null) {
       return respond(network, bins, change, null);

@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A perturbation of a certain network.
@@ -38,9 +40,10 @@ import java.util.stream.IntStream;
  * @param inputs how it changes what the network is told
  * @param first first step with the change, from 1
  * @param last last step with it
+ * @param columns the column of each neuron in the pattern of a drive; empty if there is no pattern
  */
 record PlannedPerturbation(
-    PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last) {
+    PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last, int[] columns) {
   /** The default of {@code stim_off}. */
   private static final double MAX_REST_MS = 1000;
 
@@ -70,11 +73,17 @@ record PlannedPerturbation(
         throw new ConfigException("--controls: these are sets of neurons, and --cut chooses synapses");
       }
       SynapseCut cut = new SynapseCut(condition, choosable);
-      return new PlannedPerturbation(choice, new BitSet(), Optional.of(cut), Optional.empty(), 1, time.steps());
+      return new PlannedPerturbation(choice, new BitSet(), Optional.of(cut), Optional.empty(), 1, time.steps(), new int[0]);
     }
     BitSet neurons = choosable.matching(option, condition);
     if (choice.change() instanceof Change.Drive && neurons.length() > units.allNeurons()) {
       throw new ConfigException(option + " " + condition + ": feed-forward neurons receive no current");
+    }
+    DrivePattern pattern = pattern(choice);
+    int[] columns = new int[0];
+    if (pattern != null) {
+      columns = pattern.columns(choosable.inOrder(option, condition), units);
+      neurons = pattern.driven(neurons, columns);
     }
     if (controls) {
       ControlSets.requirePossible(neurons, population, neuron -> HiddenNeurons.population(experiment.config(), neuron));
@@ -103,7 +112,20 @@ record PlannedPerturbation(
           "%s %s: holds for all %sneurons, so none is left to show an effect; end it earlier with --to, to see whether they recover"
               .formatted(option, condition, units.hiddenCount() > 0 ? "recorded " : ""));
     }
-    return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last);
+    if (pattern != null) {
+      int steps = last - patternBegin(choice, time) + 1;
+      pattern.factors().require(pattern.factors().rows() <= steps, "must have at most " + steps + " rows, one for each step of the drive");
+    }
+    return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last, columns);
+  }
+
+  private static @Nullable DrivePattern pattern(PerturbationChoice choice) {
+    return choice.change() instanceof Change.Drive drive ? drive.pattern() : null;
+  }
+
+  /** The step in which the first row of a pattern begins. Rows before a short trial are left out, so that the others keep their times. */
+  private static int patternBegin(PerturbationChoice choice, TimeConfig time) {
+    return choice.fromMs() == null ? 1 : time.stimOffStep() + time.steps(choice.fromMs()) + 1;
   }
 
   /**
@@ -139,7 +161,8 @@ record PlannedPerturbation(
     }
     ChangedInputs inputs = new ChangedInputs(change, experiment.tasks().size(), time.trainDurationMs(), trials);
     return new PlannedPerturbation(
-        choice, new BitSet(), Optional.empty(), Optional.of(inputs), time.stimOffStep() + time.steps(inputs.beginMs()) + 1, time.steps());
+        choice, new BitSet(), Optional.empty(), Optional.of(inputs), time.stimOffStep() + time.steps(inputs.beginMs()) + 1, time.steps(),
+        new int[0]);
   }
 
   /** As {@link PerturbationResults#fromMs}. */
@@ -176,7 +199,8 @@ record PlannedPerturbation(
 
   /** Whether its neurons are an arbitrary share of the network, on whose choice a recovery may depend. */
   boolean isShare() {
-    return !neurons.isEmpty() && ChoosableNeurons.isShare(choice.change().condition());
+    boolean alike = Arrays.stream(columns).allMatch(column -> column == 0);
+    return alike && !neurons.isEmpty() && ChoosableNeurons.isShare(choice.change().condition());
   }
 
   /** Whether the stimulus or the feed-forward neurons tell the tasks apart after it has ended. */
@@ -222,14 +246,24 @@ record PlannedPerturbation(
     return drawn;
   }
 
-  /** The same change to other neurons, for the engine. */
-  NeuronPerturbation of(BitSet set, int networkNeurons) {
-    double[] drive = new double[networkNeurons];
-    if (choice.change() instanceof Change.Drive(String _, double current)) {
-      set.stream().forEach(neuron -> drive[neuron] = current);
-      return new NeuronPerturbation(first, last, drive, new BitSet());
+  /** The same change to other neurons, for the engine. {@code originals}: the neuron whose current each gets, if it is not its own. */
+  NeuronPerturbation of(BitSet set, Map<Integer, Integer> originals, ExperimentConfig config) {
+    double[] drive = new double[RecordedUnits.of(config).allNeurons()];
+    if (!(choice.change() instanceof Change.Drive(String _, double current, DrivePattern pattern))) {
+      return new NeuronPerturbation(first, last, drive, set);
     }
-    return new NeuronPerturbation(first, last, drive, set);
+    set.stream().forEach(neuron -> drive[neuron] = current);
+    NeuronPerturbation.Course course = null;
+    if (pattern != null) {
+      double[][] rows = pattern.factors().values()[0];
+      int[] own = IntStream.range(0, drive.length).map(neuron -> columns[originals.getOrDefault(neuron, neuron)]).toArray();
+      if (pattern.variesInTime()) {
+        course = new NeuronPerturbation.Course(patternBegin(choice, config.time()), own, rows);
+      } else {
+        set.stream().forEach(neuron -> drive[neuron] *= rows[0][own[neuron]]);
+      }
+    }
+    return new NeuronPerturbation(first, last, drive, new BitSet(), new BitSet(), course);
   }
 
   /** The neurons on which the effect is measured: those outside of a set, or all if there are no others. None is hidden. */

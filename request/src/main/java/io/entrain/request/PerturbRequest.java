@@ -104,6 +104,13 @@ public final class PerturbRequest extends Submittable {
   @Option(names = "--to", paramLabel = "T", description = "End it at this time (default: with the trial).")
   public @Nullable String to;
 
+  @Option(
+      names = "--drive-pattern",
+      paramLabel = "FILE",
+      description = "Multiply the current of --drive by an array (NumPy, HDF5) with a column for each driven neuron, or one for all. Its "
+          + "rows divide the time from --from (default: the beginning of the learned window) to --to evenly.")
+  public @Nullable Path drivePattern;
+
   @Section("Trials and controls")
   @Option(
       names = {"-n", "--ntrials"},

@@ -7,13 +7,18 @@ import io.entrain.network.NeuronRange;
 /** What a {@link NeuronPerturbation} adds to the external input of a partition. */
 final class FloatDrive {
   private final NeuronPerturbation perturbation;
+  private final NeuronRange range;
   private final float[] drive;
   private final float[] driven;
 
+  /** The row of the perturbation whose currents {@link #drive} has. */
+  private int row = -1;
+
   FloatDrive(NeuronPerturbation perturbation, NeuronRange range) {
     this.perturbation = perturbation;
+    this.range = range;
     FloatNeuronArrays arrays = new FloatNeuronArrays(range);
-    drive = arrays.of(neuron -> perturbation.drive()[neuron]);
+    drive = arrays.zeros();
     driven = arrays.zeros();
   }
 
@@ -21,6 +26,12 @@ final class FloatDrive {
   float[] add(int step, float[] external) {
     if (!perturbation.acts(step)) {
       return external;
+    }
+    if (perturbation.row(step) != row) {
+      row = perturbation.row(step);
+      for (int i = 0; i < range.size(); i++) {
+        drive[FloatNeuronArrays.BEGIN + i] = (float) perturbation.current(row, range.from() + i);
+      }
     }
     for (int i = 0; i < driven.length; i++) {
       driven[i] = external[i] + drive[i];

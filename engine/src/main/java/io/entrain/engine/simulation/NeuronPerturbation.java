@@ -1,6 +1,7 @@
 package io.entrain.engine.simulation;
 
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change to some neurons in a part of a trial.
@@ -14,8 +15,20 @@ import java.util.BitSet;
  * @param drive current that is added to the external input of each neuron of the network; not copied
  * @param silenced the silenced neurons
  * @param held the held neurons
+ * @param course multiplies the drive; null: it is constant
  */
-public record NeuronPerturbation(int first, int last, double[] drive, BitSet silenced, BitSet held) {
+public record NeuronPerturbation(int first, int last, double[] drive, BitSet silenced, BitSet held, @Nullable Course course) {
+  /** Why only processors simulate a change with a course. */
+  public static final String COURSE_NEEDS_PROCESSORS = "GPUs cannot simulate a drive that changes in time.";
+
+  /**
+   * Factors of the drive over time. The arrays are not copied.
+   *
+   * @param begin the step in which the first row begins, perhaps before the trial. The rows divide the steps from it to the last one evenly
+   * @param columns the column of each neuron whose drive is not 0
+   */
+  public record Course(int begin, int[] columns, double[][] rows) {}
+
   public NeuronPerturbation {
     silenced = (BitSet) silenced.clone();
     held = (BitSet) held.clone();
@@ -23,12 +36,12 @@ public record NeuronPerturbation(int first, int last, double[] drive, BitSet sil
 
   /** A change that holds no neuron. */
   public NeuronPerturbation(int first, int last, double[] drive, BitSet silenced) {
-    this(first, last, drive, silenced, new BitSet());
+    this(first, last, drive, silenced, new BitSet(), null);
   }
 
   /** Holds some neurons of a network at their targets. */
   public static NeuronPerturbation holding(int first, int last, BitSet held, int neurons) {
-    return new NeuronPerturbation(first, last, new double[neurons], new BitSet(), held);
+    return new NeuronPerturbation(first, last, new double[neurons], new BitSet(), held, null);
   }
 
   @Override
@@ -44,6 +57,16 @@ public record NeuronPerturbation(int first, int last, double[] drive, BitSet sil
   /** Whether the neurons are changed in this step. */
   public boolean acts(int step) {
     return step >= first && step <= last;
+  }
+
+  /** The row of the course in a step in which the change acts; 0 if there is none. */
+  public int row(int step) {
+    return course == null ? 0 : (int) ((long) (step - course.begin) * course.rows.length / (last - course.begin + 1));
+  }
+
+  /** The current into a neuron during a row of the course. */
+  public double current(int row, int neuron) {
+    return course == null || drive[neuron] == 0 ? drive[neuron] : drive[neuron] * course.rows[row][course.columns[neuron]];
   }
 
   /** Whether the spikes of a neuron are left out in this step. */

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.config.ConfigException;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
@@ -14,6 +15,9 @@ final class DevicePerturbation {
   private final DeviceBuffer silenced;
 
   DevicePerturbation(Device device, NeuronPerturbation perturbation, NeuronRange range) {
+    if (perturbation.course() != null) {
+      throw new ConfigException(NeuronPerturbation.COURSE_NEEDS_PROCESSORS + " Perturb this network on processors.");
+    }
     this.perturbation = perturbation;
     drive = device.reals(range.size(), i -> perturbation.drive()[range.from() + i]);
     SpikeBitmaps bitmap = SpikeBitmaps.empty(0, 0, Math.ceilDiv(range.size(), Blocks.WARP));

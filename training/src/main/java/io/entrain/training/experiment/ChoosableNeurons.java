@@ -98,6 +98,12 @@ public final class ChoosableNeurons {
     return chosen;
   }
 
+  /** The same neurons in the order of their list; ascending if the condition is no list. */
+  public int[] inOrder(String option, String condition) {
+    Stream<String> parts = Stream.of(LIST.matcher(condition.strip()).matches() ? condition.strip().split(",") : new String[] {condition});
+    return parts.flatMapToInt(part -> matching(option, part).stream()).distinct().toArray();
+  }
+
   /** Whether a condition is a percentage of the neurons. */
   public static boolean isShare(String condition) {
     return condition.strip().endsWith("%");
