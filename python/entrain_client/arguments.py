@@ -80,6 +80,11 @@ def _listed(name: str, chosen: np.ndarray) -> str:
     return ",".join(f"{run[0]}:{run[-1]}" if len(run) > 8 else ",".join(map(str, run)) for run in runs)
 
 
+def sampling(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
+    """The options ``record`` and ``record_every`` of a test or a perturbation."""
+    return {"record": neurons("record", given.get("record"), network), "record_every": time(given.get("record_every"))}
+
+
 def changed_inputs(
     shift: Union[str, Tuple[str, float], None], strength: Union[str, Tuple[str, float], None], mix: Union[str, Mapping[str, float], None]
 ) -> Dict[str, Optional[str]]:
@@ -108,7 +113,7 @@ def perturbation(given: Mapping[str, Any], network: Path) -> Dict[str, object]:
         drive = f"{neurons('drive', chosen, network)}: {command.texts('drive', current)[0]}"
     return {
         **options, "from": time(begin), "to": time(end), "silence": neurons("silence", options.get("silence"), network),
-        "drive": drive, **changed_inputs(options.get("shift"), options.get("strength"), options.get("mix")),
+        **sampling(options, network), "drive": drive, **changed_inputs(options.get("shift"), options.get("strength"), options.get("mix")),
     }  # fmt: skip
 
 

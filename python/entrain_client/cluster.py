@@ -209,7 +209,7 @@ class Cluster:
         ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. Other options are those of ``entrain test`` and :meth:`submit`.
         """
         given = {"ntrials": trials, "neurons": arguments.neurons("neurons", neurons, Path(directory)), "no_plot": True}
-        job = jobs.of("test", {**given, **options})
+        job = jobs.of("test", {**given, **options, **arguments.sampling(options, Path(directory))})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     @takes(PerturbOptions)

@@ -18,6 +18,7 @@ from .arguments import Drive, Time
 from .checkpoints import Checkpoint
 from .command import EntrainError
 from .given_tables import Array, Wiring, saved_perturbation, saved_sources
+from .intracellular import Intracellular
 from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
 from .record import Record
 from .results import PerturbationResults, TestResults
@@ -159,7 +160,8 @@ class Experiment:
         """
         everything = isinstance(neurons, str) and neurons == "all"
         chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
-        words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options})
+        sampling = arguments.sampling(options, self._ready())
+        words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling})
         command.run("test", self._ready(), *words)
         return TestResults(self.directory / "test.h5", alignment.of(self.directory))
 
@@ -170,6 +172,8 @@ class Experiment:
         seed: Optional[int] = None,
         restore: Optional[Checkpoint] = None,
         hidden: bool = False,
+        record: Neurons = None,
+        record_every: Optional[Time] = None,
         silence: Neurons = None,
         drive: Drive = None,
         cut: Optional[str] = None,
@@ -185,6 +189,9 @@ class Experiment:
         and a script gives the same ones whenever it is run. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
         with negative ids.
 
+        ``record``: neurons whose membrane potentials and synaptic currents the result has as ``intracellular``. ``record_every``: the time
+        between their samples; by default, one step. Trials x times x neurons must not exceed 25 million.
+
         :meth:`results` and :func:`compare` then use these trials. A fit keeps those that it has scored, with its score, its report and its
         figures, unless ``restore`` is given.
 
@@ -193,11 +200,13 @@ class Experiment:
         ends, so one can lie exactly at the beginning of a silence.
 
         >>> network.simulate(20, seed=1).to_pandas()
+        >>> network.simulate(5, seed=1, record=entrain.by_id([55, 8])).intracellular.potential
         >>> network.simulate(20, seed=1, silence="area == 'A'", during_s=(0.2, 0.6)).plot()
         """
         directory = self._ready()
         if seed is None and (earlier := next(_simulations[directory.resolve()])):
             seed = _FIRST_UNNAMED_SEED + earlier
+        options.update(arguments.sampling({"record": record, "record_every": record_every}, directory))
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         if "during" in options or any(value is not None for value in change.values()):
             return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore})
@@ -208,14 +217,17 @@ class Experiment:
         command.run("test", directory, *command.options({**options, **given}))
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
-        results = TestResults(folder / "test.h5")
-        return Spikes(folder / "spikes.h5", alignment.of(directory), results.times_ms[-1], results.learn_every_ms, hidden)
+        results, aligned = TestResults(folder / "test.h5"), alignment.of(directory)
+        spikes = Spikes(folder / "spikes.h5", aligned, results.times_ms[-1], results.learn_every_ms, hidden)
+        spikes.intracellular = None if record is None else Intracellular(folder, aligned)
+        return spikes
 
     def _perturbed_spikes(self, trials: int, hidden: bool, options: Mapping[str, Any]) -> Spikes:
         """The standard errors of an effect need two pairs of trials, so a single trial is the first of two."""
         with tempfile.TemporaryDirectory() as folder:
             options = {**options, "spikes": "all", "save_in": folder}
             spikes = self.perturb(2 if trials == 1 else trials, **options).spikes(hidden)
+            spikes.intracellular = None if options["record"] is None else spikes.effect.intracellular()
         if trials == 1:
             spikes._keep(np.arange(0, len(spikes.conditions), 2))
         return spikes

@@ -12,6 +12,7 @@ from .alignment import Alignment, read_json
 from .command import EntrainError
 from .document import Document, document_of
 from .identifiers import by_index
+from .intracellular import Intracellular
 from .record import Record
 from .spikes import Spikes
 from .tables import read_table
@@ -60,9 +61,14 @@ class TestResults:
         self.task_names = alignment.task_names(self.tasks)
         self.unit_ids: np.ndarray = alignment.unit_ids(self.correlation_mean.shape[1])[self.neurons]
         self._alignment = alignment
+        self._folder = Path(file).parent
 
     def __repr__(self) -> str:
         return f"{self.trials} trials of {self.tasks} conditions, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
+
+    def intracellular(self) -> Intracellular:
+        """The membrane potentials and currents in the trials of the last test, if ``record`` has asked for them."""
+        return Intracellular(self._folder, self._alignment)
 
     def position(self, neuron: int) -> int:
         """Position of a neuron on the axes with M elements."""
@@ -233,6 +239,10 @@ class PerturbationResults:
         if not review:
             raise EntrainError(f"{file}: has no verdicts, because the perturbation was interrupted; repeat it")
         return cls(str(file), review.warnings, review.effects, alignment, review.sessions)
+
+    def intracellular(self) -> Intracellular:
+        """The membrane potentials and currents in the perturbed trials, if ``record`` has asked for them."""
+        return Intracellular(self._file.with_suffix(""), self._alignment)
 
     def spikes(self, hidden: bool = False) -> Spikes:
         """The spikes in the perturbed trials, if ``spikes="all"`` has kept them. ``hidden``: whether hidden neurons are included."""

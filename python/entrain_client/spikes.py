@@ -44,10 +44,12 @@ class Spikes:
     the ``condition`` of each trial. Recorded trials also have all their columns, and simulated ones those of ``by``. If the recording has
     another column with one of these three names, it gets the prefix ``recorded_``.
 
-    ``effect``: for perturbed trials, the :class:`PerturbationResults` with their verdicts; otherwise None.
+    ``effect``: for perturbed trials, the :class:`PerturbationResults` with their verdicts; otherwise None. ``intracellular``: the
+    :class:`Intracellular` potentials and currents in the same trials, if ``record`` has asked for them; otherwise None.
     """
 
     effect: Any = None
+    intracellular: Any = None
 
     def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
         with h5py.File(file, "r") as source:
@@ -80,6 +82,8 @@ class Spikes:
         self.times_s, self.neuron, self.trial = self.times_s[kept], self.neuron[kept], np.searchsorted(trials, self.trial[kept])
         self.conditions = [self.conditions[trial] for trial in trials]
         self.trials = Record({name: column[trials] for name, column in self.trials.items()}, trial=np.arange(len(trials)))
+        if self.intracellular is not None:
+            self.intracellular._keep(trials)
 
     def to_pandas(self, metadata: bool = False) -> Any:
         """A DataFrame with a row for each spike: ``trial``, ``condition``, ``unit_id`` and ``time_s``. Needs pandas.

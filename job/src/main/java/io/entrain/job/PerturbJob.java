@@ -26,6 +26,7 @@ import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.UnitNames;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.output.OutputCheck;
@@ -130,6 +131,9 @@ public final class PerturbJob {
     for (Path folder : folders) {
       for (PerturbationChoice choice : choices) {
         check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
+        if (request.intracellular.choice() != null) {
+          check.require(PerturbationResultsFile.folder(folder, choice), IntracellularRecorder.FILES);
+        }
         if (request.spikes != null) {
           check.require(
               PerturbationResultsFile.folder(folder, choice), ResultFiles.spikes(SpikeFormat.parse(request.spikesFormat).fileName()));
@@ -161,7 +165,7 @@ public final class PerturbJob {
     PerturbationOptions options = new PerturbationOptions(
         request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
         reporter.context().parallelism(),
-        spikes, request.seed, request.saveIn);
+        spikes, request.seed, request.saveIn, request.intracellular.choice());
     Path folder = folderOf(request);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
@@ -178,6 +182,9 @@ public final class PerturbJob {
         files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
+        }
+        if (options.intracellular() != null) {
+          files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(IntracellularRecorder.NAME));
         }
         List<SessionEffect> sessions = judged.sessions();
         if (!sessions.isEmpty()) {

@@ -13,6 +13,7 @@ import io.entrain.training.TestOptions;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResults;
@@ -22,6 +23,7 @@ import io.entrain.training.output.ResultFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -56,12 +58,19 @@ public final class TestJob {
     SpikeFormat format = SpikeFormat.parse(request.spikesFormat);
     TestOptions.SpikeOutput spikes = request.spikes == null ? null : new TestOptions.SpikeOutput(indices(request.spikes), format);
     TestOptions options = new TestOptions(
-        request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling);
+        request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling,
+        request.intracellular.choice());
     Path named = Objects.requireNonNullElse(request.saveIn, request.directory);
     OutputCheck check = checkOfFolder(request.directory, named, reporter);
     check.require(named, ResultFiles.TEST, ResultFiles.TEST_FIGURES);
+    List<String> names = new ArrayList<>(List.of(TestResultsFile.NAME));
     if (spikes != null) {
       check.require(named, ResultFiles.spikes(format.fileName()));
+      names.add(format.fileName());
+    }
+    if (options.intracellular() != null) {
+      check.require(named, IntracellularRecorder.FILES);
+      names.add(IntracellularRecorder.NAME);
     }
     Path folder = named.equals(request.directory) ? directory.path() : named;
     Directories.create(folder);
@@ -70,7 +79,6 @@ public final class TestJob {
         HardwareChoice.run(
             backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
             reporter.context());
-    List<String> names = spikes == null ? List.of(TestResultsFile.NAME) : List.of(TestResultsFile.NAME, format.fileName());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
   }
 

@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param spikes format of a file with the spikes of all neurons in the trials with the perturbation; null: none
  * @param seed chooses other random numbers for the trials, as in a test; null: the usual ones of the network
  * @param folder takes the place of the data directory for the files that are written; null: there is no such folder
+ * @param intracellular the potentials and currents that are written for the trials with the perturbation; null: none
  */
 public record PerturbationOptions(
     int trials, int controls, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeFormat spikes, @Nullable Long seed,
-    @Nullable Path folder) {
+    @Nullable Path folder, IntracellularRecorder.@Nullable Choice intracellular) {
   public PerturbationOptions {
     if (trials < 2) {
       throw new ConfigException("trials = " + trials + ": a perturbation needs at least 2, for the standard errors");

@@ -22,6 +22,7 @@ import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFile;
 import io.entrain.training.metrics.SpikeFormat;
@@ -67,6 +68,7 @@ public final class PerturbationRunner {
   private final ExperimentConfig config;
   private final RecordedUnits units;
   private final int neurons;
+  private final @Nullable IntracellularRecorder intracellular;
   private final PerturbationOptions options;
   private final ProgressListener progress;
   private final AtomicInteger done = new AtomicInteger();
@@ -74,7 +76,9 @@ public final class PerturbationRunner {
 
   public PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
     opened.directory().loaded().notes().forEach(progress::warn);
-    intact = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
+    TestedNetwork stored = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
+    IntracellularRecorder.Choice sampled = options.intracellular();
+    intact = sampled == null ? stored : stored.undivided();
     directory = opened.directory().path();
     destination = Objects.requireNonNullElse(options.folder(), directory);
     complete = intact.experiment();
@@ -82,6 +86,7 @@ public final class PerturbationRunner {
     config = experiment.config();
     units = RecordedUnits.of(config);
     neurons = units.allNeurons();
+    intracellular = sampled == null ? null : new IntracellularRecorder(config, sampled, options.trials(), experiment.tasks().size());
     this.options = options;
     this.progress = progress;
   }
@@ -182,7 +187,7 @@ public final class PerturbationRunner {
   /** Simulates the trials without a perturbation, and returns them in the bins of each period. */
   private List<Reference> references(List<Steps> periods) {
     List<TimeBins> bins = periods.stream().map(period -> TimeBins.of(config.time(), period.first(), period.last())).toList();
-    Change alone = new Change(List.of(), null);
+    Change alone = new Change(List.of(), null, null);
     List<List<TrialResponse>> trials = simulate(intact, bins, 0, options.trials(), alone, null);
     List<List<TrialResponse>> other = simulate(intact, bins, options.trials(), options.trials(), alone, null);
     boolean variable = experiment.trialCurrents().isPresent();
@@ -195,6 +200,12 @@ public final class PerturbationRunner {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
     List<List<TrialResponse>> changed = respond(network, bins, perturbation);
+    Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
+    if (intracellular == null) {
+      IntracellularRecorder.removeEarlier(folder);
+    } else {
+      intracellular.write(folder, network.weightsId());
+    }
     List<TrialPairs> pairs = reference.pairs(changed);
     List<NeuronSet> controls = new ArrayList<>();
     List<List<Effect>> controlEffects = new ArrayList<>();
@@ -203,7 +214,7 @@ public final class PerturbationRunner {
       BitSet set = sets.draw(control);
       controls.add(NeuronSet.of(set, ratesHz, units));
       List<TrialPairs> responses =
-          reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, sets.originals(control), config)), null));
+          reference.pairs(respond(network, bins, new Change(List.of(), perturbation.of(set, sets.originals(control), config), null), null));
       controlEffects.add(Effect.ofTasks(responses, PlannedPerturbation.others(set, units)));
     }
     int[] others = PlannedPerturbation.others(perturbation.neurons(), units);
@@ -236,7 +247,7 @@ public final class PerturbationRunner {
     total += DRAWS * trials * experiment.tasks().size();
     List<RecoveryMeter.Draw> draws = new ArrayList<>();
     for (int draw = 0; draw < DRAWS; draw++) {
-      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), Map.of(), config));
+      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), Map.of(), config), null);
       int first = draw % (options.trials() / trials) * trials;
       draws.add(new RecoveryMeter.Draw(first, byTask(simulate(intact, List.of(bins), first, trials, change, null), 0)));
     }
@@ -248,12 +259,14 @@ public final class PerturbationRunner {
    *
    * @param feedForwardRates those of each task; empty: they are unchanged
    * @param neurons the change to some neurons; null: none
+   * @param intracellular records these trials; null: nothing does
    */
-  private record Change(List<SparseRates> feedForwardRates, @Nullable NeuronPerturbation neurons) {}
+  private record Change(
+      List<SparseRates> feedForwardRates, @Nullable NeuronPerturbation neurons, @Nullable IntracellularRecorder intracellular) {}
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
   private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {
-    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config));
+    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config), intracellular);
     SpikeFormat format = options.spikes();
     if (format == null) {
       return respond(network, bins, change, null);
@@ -308,7 +321,9 @@ public final class PerturbationRunner {
           ? _ -> recorder
           : range -> recorder.and(spikes.log().observer(task * options.trials() + index / tasks).observe(range))
               .and(spikes.totals().get(task).trial(inputs).observe(range));
-      TestedNetwork.Outcome outcome = simulation.apply(observer);
+      IntracellularRecorder sampler = change.intracellular();
+      TestedNetwork.Outcome outcome = simulation
+          .apply(sampler == null ? observer : range -> observer.observe(range).and(sampler.observer(task, index / tasks).observe(range)));
       progress.advanced("trials", done.incrementAndGet(), total);
       return recorder.responses(outcome.currents());
     }, _ -> {});

@@ -43,7 +43,7 @@ class PerturbationRunnerTest {
   }
 
   private static PerturbationOptions pairs(int trials, int threads) {
-    return new PerturbationOptions(trials, 0, null, threads, null, null, null);
+    return new PerturbationOptions(trials, 0, null, threads, null, null, null, null);
   }
 
   @Test
@@ -52,7 +52,7 @@ class PerturbationRunnerTest {
     Change change = new Change.Silence("10%");
     assertThatThrownBy(() -> test(change, null, null, pairs(1_000_000_000, 1))).isInstanceOf(ConfigException.class)
         .hasMessageStartingWith("trials (-n) = 1000000000: must be at most 1000000");
-    assertThatThrownBy(() -> test(change, null, null, new PerturbationOptions(2, 2_000_000_000, null, 1, null, null, null)))
+    assertThatThrownBy(() -> test(change, null, null, new PerturbationOptions(2, 2_000_000_000, null, 1, null, null, null, null)))
         .hasMessage("--controls = 2000000000: must be at most 10000");
     assertThatThrownBy(() -> LocalExperiment.open(directory).test(new TestOptions(2_000_000_000, null, null, 1), ProgressListener.NONE))
         .isInstanceOf(ConfigException.class).hasMessageStartingWith("trials (-n) = 2000000000: must be at most 1000000");
@@ -148,9 +148,9 @@ class PerturbationRunnerTest {
     Files.writeString(
         directory.resolve("neurons.csv"), "area\n" + "ALM\n".repeat(20) + "TH\n".repeat(80));
     PerturbationResults one =
-        test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 1, null, null, null));
+        test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 1, null, null, null, null));
     byte[] file = Files.readAllBytes(PerturbationResultsFile.file(directory, one.choice()));
-    test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 3, null, null, null));
+    test(new Change.Silence("area == 'ALM'"), 50.0, 100.0, new PerturbationOptions(4, 2, null, 3, null, null, null, null));
     assertThat(Files.readAllBytes(PerturbationResultsFile.file(directory, one.choice()))).isEqualTo(file);
     assertThat(one.tasks().getFirst().perturbation().in(Period.BEFORE).changeHz()).isEqualTo(new Estimate(0, 0));
     assertThat(one.tasks().getFirst().perturbation().in(Period.DURING).changeHz().mean()).isNotZero();

@@ -2,6 +2,7 @@ package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.entrain.config.ConfigException;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -144,6 +145,10 @@ public final class PerturbRequest extends Submittable {
       names = "--spikes-format", paramLabel = "F",
       description = "Format of their file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   public String spikesFormat = TestRequest.DEFAULT_SPIKES_FORMAT;
+
+  @Mixin
+  @JsonUnwrapped
+  public IntracellularOptions intracellular = new IntracellularOptions();
 
   @JsonIgnore
   @Option(names = "--save-in", paramLabel = "FOLDER", description = "Write the results there, without figures, and keep those of DIR.")

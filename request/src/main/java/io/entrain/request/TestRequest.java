@@ -1,9 +1,11 @@
 package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Simulates trials without learning. */
@@ -60,6 +62,10 @@ public final class TestRequest extends Submittable {
       paramLabel = "F",
       description = "Format of this file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   public String spikesFormat = DEFAULT_SPIKES_FORMAT;
+
+  @Mixin
+  @JsonUnwrapped
+  public IntracellularOptions intracellular = new IntracellularOptions();
 
   @JsonIgnore
   @Option(

@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param threads number of trials that run in parallel
  * @param spikes spikes that are written to a file of their own; null: none
  * @param seed chooses other random numbers for the trials; null: the usual ones of the network
+ * @param intracellular the potentials and currents that are written to a file of their own; null: none
  */
 public record TestOptions(
     int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
-    @Nullable Long seed, Sampling sampling) {
+    @Nullable Long seed, Sampling sampling, IntracellularRecorder.@Nullable Choice intracellular) {
   /** How the trial currents of different trials are related. */
   public enum Sampling {
     /** Trials are independent. */
@@ -27,7 +29,7 @@ public record TestOptions(
 
   /** Options of a test of independent trials with the usual random numbers. */
   public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
-    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT);
+    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT, null);
   }
 
   /**

@@ -19,6 +19,7 @@ import io.entrain.training.experiment.TargetRates;
 import io.entrain.training.metrics.CountCorrelations;
 import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.FiringRate;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.SpikeFile;
@@ -54,6 +55,7 @@ public final class TestRunner {
   private int[] chosen;
   private final List<SpikeTotals> spikeTotals;
   private final OverviewRecorder overview;
+  private final @Nullable IntracellularRecorder intracellular;
   private final TestOptions options;
   private final ProgressListener progress;
   private final AtomicInteger done = new AtomicInteger();
@@ -63,7 +65,8 @@ public final class TestRunner {
   private @Nullable SpikeLog spikes;
 
   TestRunner(Path directory, TestedNetwork network, TestOptions options, ProgressListener progress) {
-    this.network = network;
+    IntracellularRecorder.Choice sampled = options.intracellular();
+    this.network = sampled == null ? network : network.undivided();
     this.directory = directory;
     experiment = network.experiment();
     this.config = experiment.config();
@@ -73,13 +76,24 @@ public final class TestRunner {
     chosen = chosen();
     spikeTotals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
     overview = new OverviewRecorder(network);
+    intracellular = sampled == null ? null : new IntracellularRecorder(config, sampled, options.trials(), experiment.tasks().size());
   }
 
   /** A trial, the number of spikes of all neurons, and how long it took. */
   private record TimedTrial(TestResults.Trial trial, int[] counts, double seconds) {}
 
-  /** Runs the trials. Writes the file of spikes into a folder, if the options ask for it. */
+  /** Runs the trials. Writes the files of spikes and of potentials into a folder, if the options ask for them. */
   public TestResults run(Path folder, TrainingListener listener) {
+    TestResults results = runWithSpikes(folder, listener);
+    if (intracellular == null) {
+      IntracellularRecorder.removeEarlier(folder);
+    } else {
+      intracellular.write(folder, results.weightsId());
+    }
+    return results;
+  }
+
+  private TestResults runWithSpikes(Path folder, TrainingListener listener) {
     int trials = TrialBatch.count(options.trials(), experiment.tasks().size());
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
@@ -251,6 +265,9 @@ public final class TestRunner {
     SpikeLog log = spikes;
     if (log != null) {
       observers.add(log.observer(task * options.trials() + trial / experiment.tasks().size()));
+    }
+    if (intracellular != null) {
+      observers.add(intracellular.observer(task, trial / experiment.tasks().size()));
     }
     SourceCurrents.@Nullable Trial currents = sources.isEmpty() ? null : sources.get(task).trial(trial / experiment.tasks().size());
     if (currents != null) {

@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.parallel.Parallel;
@@ -69,7 +70,7 @@ public final class TestedNetwork {
     /**
      * Evaluates the trial with this index in its batch.
      *
-     * @param simulation simulates the trial for an observer, which must need nothing but spikes; to be called once
+     * @param simulation simulates the trial for an observer, which needs only spikes unless the network is undivided; called once
      */
     T run(int index, RandomTrialInputs inputs, Function<TrialObserver, Outcome> simulation);
   }
@@ -165,6 +166,18 @@ public final class TestedNetwork {
     LocalNetworkPart changed = create(hardware(source), synapses.applyTo(experiment.model()));
     synapses.copyWeights(experiment.model().plasticSynapses(), weights(), changed.learned().weights());
     return new TestedNetwork(source, experiment, changed, weightsId, threads, synapses);
+  }
+
+  /**
+   * The same network, with all of its trials in this process, so that observers can read its potentials and currents.
+   *
+   * @throws ConfigException if it does not fit into this process
+   */
+  public TestedNetwork undivided() {
+    if (source.shards() != null) {
+      throw new ConfigException("`record`: needs a network that fits into one node, but this one is divided among several");
+    }
+    return new TestedNetwork(new LocalExperiment(source.directory(), source.backend()), experiment, network, weightsId, threads, cut);
   }
 
   /** Excitation and inhibition in each task, from the spikes in its trials. */

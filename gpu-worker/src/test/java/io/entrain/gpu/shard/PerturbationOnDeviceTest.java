@@ -33,7 +33,7 @@ class PerturbationOnDeviceTest {
   private byte[] results(Backend backend, Change change, List<PerturbationResults> results) throws IOException {
     PerturbationChoice choice = new PerturbationChoice("", change, null, null);
     new PerturbationRunner(
-        LocalExperiment.open(directory, backend), new PerturbationOptions(2, 0, null, 1, null, null, null), ProgressListener.NONE)
+        LocalExperiment.open(directory, backend), new PerturbationOptions(2, 0, null, 1, null, null, null, null), ProgressListener.NONE)
         .run(List.of(choice), results::add);
     return Files.readAllBytes(PerturbationResultsFile.write(directory, results.getLast()));
   }

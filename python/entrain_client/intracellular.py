@@ -1,0 +1,57 @@
+"""The membrane potentials and currents of some neurons in simulated trials."""
+
+from pathlib import Path
+from typing import Any, List
+
+import h5py
+import numpy as np
+
+from .alignment import Alignment
+from .command import EntrainError
+from .identifiers import by_index
+from .record import Record
+
+_QUANTITIES = ("potential", "current", "plastic_current")
+
+
+class Intracellular:
+    """What ``record`` has sampled in the window of some trials. Created by :meth:`Experiment.simulate`.
+
+    ``potential`` (trials, time, neurons): the membrane potential, before the reset of a neuron that fires. ``potential_unit``: ``"mV"`` for
+    cells whose equations have this unit, and otherwise empty. ``current``: the synaptic current, which the targets are for, in the same
+    form and in their units. It includes neither the external input nor a drive. ``plastic_current``: its part from plastic synapses.
+
+    ``times_s`` (time): the time of each sample after the alignment event. ``conditions`` (trials): the condition of each trial, in the
+    order of their spikes. ``neurons``, ``unit_ids`` (neurons): the indices and the ids of the neurons, in the order of ``record``.
+    """
+
+    def __init__(self, folder: Path, alignment: Alignment) -> None:
+        file = folder / "intracellular.h5"
+        if not file.is_file():
+            raise EntrainError(f"{file}: there is no such file; repeat the trials with record=...")
+        with h5py.File(file, "r") as source:
+            self.potential: np.ndarray = source["potential"][:]
+            self.potential_unit: str = np.bytes_(source["potential"].attrs.get("unit", "")).decode()
+            self.current: np.ndarray = source["current"][:]
+            self.plastic_current: np.ndarray = source["plastic_current"][:]
+            self.times_s = alignment.seconds(source["time_ms"][:])
+            self.neurons = by_index(source["neurons"][:])
+            self.unit_ids: np.ndarray = alignment.unit_ids(int(source.attrs["neurons"]))[self.neurons]
+            tasks = source["task"][:]
+        names = alignment.task_names(1 + int(tasks.max()))
+        self.conditions: List[str] = [names[task] for task in tasks]
+
+    def __repr__(self) -> str:
+        return f"potentials and currents of {len(self.neurons)} neurons at {len(self.times_s)} times in {len(self.conditions)} trials"
+
+    def _keep(self, trials: np.ndarray) -> None:
+        """Removes all trials but those with these indices."""
+        self.conditions = [self.conditions[trial] for trial in trials]
+        vars(self).update({name: vars(self)[name][trials] for name in _QUANTITIES})
+
+    def to_pandas(self) -> Any:
+        """A DataFrame with a row for each trial, time and neuron, and a column for each of the three quantities. Needs pandas."""
+        trial, time, neuron = np.indices(self.potential.shape).reshape(3, -1)
+        conditions = np.array(self.conditions, dtype=object)[trial]
+        labels = Record(trial=trial, condition=conditions, unit_id=self.unit_ids[neuron], time_s=self.times_s[time])
+        return Record(labels, **{name: vars(self)[name].ravel() for name in _QUANTITIES}).to_pandas()

@@ -1,0 +1,148 @@
+package io.entrain.training.metrics;
+
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.SynapticCurrent;
+import io.entrain.config.TimeConfig;
+import io.entrain.config.expression.ValueText;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.hdf5.ElementType;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.training.checkpoint.WeightsId;
+import io.entrain.training.output.FileKind;
+import io.entrain.training.output.ResultFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Samples the membrane potentials and the synaptic currents of some neurons after the stimulus, and writes them to a file. A sample is
+ * taken at the end of a step, before the neurons that fire are reset. Several trials may be recorded at the same time.
+ */
+public final class IntracellularRecorder {
+  public static final String NAME = "intracellular.h5";
+
+  private static final List<String> QUANTITIES = List.of("potential", "current", "plastic_current");
+  private static final FileKind KIND = FileKind.hdf5("plastic_current");
+
+  public static final ResultFiles FILES = ResultFiles.of(NAME, KIND);
+
+  /** Of each quantity. All of them are kept in memory, which takes 300 MB. */
+  private static final int MAX_SAMPLES = 25_000_000;
+
+  private final ExperimentConfig config;
+  private final int[] neurons;
+  private final int trials;
+  private final int interval;
+  private final int rows;
+
+  /** [quantity][trial][time x neuron]; the trials of a task follow each other. */
+  private final float[][][] samples;
+
+  /**
+   * What is recorded.
+   *
+   * @param neurons their indices, from 0
+   * @param everyMs the time between two samples; null: one step
+   */
+  public record Choice(int[] neurons, @Nullable Double everyMs) {}
+
+  /**
+   * {@code trials}: their number in each task.
+   *
+   * @throws ConfigException if the network has no such neurons or times, or if the samples are too many
+   */
+  public IntracellularRecorder(ExperimentConfig config, Choice choice, int trials, int tasks) {
+    this.config = config;
+    this.trials = trials;
+    neurons = choice.neurons();
+    int all = RecordedUnits.of(config).allNeurons();
+    IntStream.of(neurons).filter(neuron -> neuron >= all).findFirst().ifPresent(neuron -> {
+      throw new ConfigException("`record`: has the neuron %d, counted from 1: must be 1 to %d".formatted(neuron + 1, all));
+    });
+    TimeConfig time = config.time();
+    interval = choice.everyMs() == null ? 1 : steps(choice.everyMs(), time);
+    rows = (time.steps() - time.stimOffStep()) / interval;
+    if ((double) trials * tasks * rows * neurons.length > MAX_SAMPLES) {
+      throw new ConfigException(
+          "`record`: %d trials x %d times x %d neurons: must be at most %d samples; choose fewer trials or neurons, or a longer `record_every`"
+              .formatted((long) trials * tasks, rows, neurons.length, MAX_SAMPLES));
+    }
+    samples = new float[QUANTITIES.size()][trials * tasks][rows * neurons.length];
+  }
+
+  private static int steps(double everyMs, TimeConfig time) {
+    double steps = Math.rint(everyMs / time.dtMs());
+    if (steps < 1 || Math.abs(everyMs / time.dtMs() - steps) > 1e-6 || steps > time.steps() - time.stimOffStep()) {
+      throw new ConfigException(
+          "`record_every` %s ms: must be a whole multiple of dt = %s ms, and at most train_duration = %s ms"
+              .formatted(ValueText.plain(everyMs), ValueText.plain(time.dtMs()), ValueText.plain(time.trainDurationMs())));
+    }
+    return (int) steps;
+  }
+
+  /** Returns the observer of a trial of a task, both from 0. The network must have a single partition. */
+  public TrialObserver observer(int task, int trial) {
+    int index = task * trials + trial;
+    int stimOff = config.time().stimOffStep();
+    return range -> new TrialObserver.RangeObserver() {
+      private final double[] state = new double[range.size()];
+
+      @Override
+      public boolean observes(int step) {
+        return step > stimOff && (step - stimOff) % interval == 0;
+      }
+
+      @Override
+      public void stepped(int step, RangeView view) {
+        int row = (step - stimOff) / interval - 1;
+        view.copyPotentials(state);
+        keep(state, samples[0][index], row);
+        view.copyCurrents(SynapticCurrent.TOTAL, state);
+        keep(state, samples[1][index], row);
+        view.copyCurrents(SynapticCurrent.PLASTIC, state);
+        keep(state, samples[2][index], row);
+      }
+    };
+  }
+
+  private void keep(double[] state, float[] ofTrial, int row) {
+    for (int i = 0; i < neurons.length; i++) {
+      ofTrial[row * neurons.length + i] = (float) state[neurons[i]];
+    }
+  }
+
+  /** Writes the file into a folder, after all trials. */
+  public void write(Path folder, WeightsId weights) {
+    double[] timesMs = IntStream.rangeClosed(1, rows).mapToDouble(row -> row * interval * config.time().dtMs()).toArray();
+    int count = samples[0].length;
+    Hdf5Writer writer = weights.addTo(new Hdf5Writer(FileHeader.current(config.digest()))).attribute("/", "trials", trials)
+        .attribute("/", "neurons", RecordedUnits.of(config).allNeurons()).ints("neurons", neurons).doubles("time_ms", timesMs)
+        .ints("task", IntStream.range(0, count).map(index -> index / trials).toArray());
+    for (int quantity = 0; quantity < samples.length; quantity++) {
+      float[][] ofTrials = samples[quantity];
+      writer.blocks(QUANTITIES.get(quantity), ElementType.FLOAT32, new long[] {count, rows, neurons.length}, count, i -> ofTrials[i]);
+    }
+    Directories.create(folder);
+    writer.write(folder.resolve(NAME));
+  }
+
+  /** Deletes the file of earlier trials from a folder, so that it is not taken for that of the new ones. */
+  public static void removeEarlier(Path folder) {
+    Path file = folder.resolve(NAME);
+    try {
+      if (Files.isRegularFile(file) && KIND.includes(file)) {
+        Directories.remove(file);
+      }
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+}
