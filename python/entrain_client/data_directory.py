@@ -19,6 +19,7 @@ from .checkpoints import Checkpoint
 from .command import EntrainError
 from .given_tables import Array, Wiring, saved_perturbation, saved_sources
 from .intracellular import Intracellular
+from .messages import folder_for_arguments
 from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
 from .record import Record
 from .results import PerturbationResults, TestResults
@@ -119,6 +120,29 @@ class Experiment:
         with saved_sources(self._ready(), given) as passed:
             (report,) = command.run("init", self.directory, *command.options(passed))
         return report
+
+    def rewire(
+        self,
+        directory: "Union[str, os.PathLike[str]]",
+        *,
+        wiring: Wiring = None,
+        static_wiring: Wiring = None,
+        restore: Optional[Checkpoint] = None,
+    ) -> "Experiment":
+        """Makes a network with other weights in a new ``directory``, and returns it. This network stays as it is.
+
+        ``wiring``, ``static_wiring``: the plastic and the static weights, in any form that :meth:`init` takes. What is not given is kept,
+        as are the weights from feed-forward neurons unless the matrix has their columns. ``restore``: the checkpoint with these weights.
+
+        The new network can be simulated, perturbed and trained further. It has no checkpoint, score or verdict of this one.
+
+        >>> weights = network.plastic_synapses().to_matrix()
+        >>> halved = network.rewire("halved", wiring=weights / 2)
+        """
+        given = {"wiring": wiring, "static_wiring": static_wiring, "restore": restore}
+        with folder_for_arguments() as folder, saved_sources(Path(folder), given, self._ready()) as passed:
+            command.run("rewire", self.directory, os.fspath(directory), *command.options(passed))
+        return Experiment(directory)
 
     def plan(self, tasks: int = 1) -> Record:
         """Estimates memory, disk space and time before :meth:`init`, in bytes and seconds. ``tasks``: the number of conditions."""

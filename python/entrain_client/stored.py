@@ -18,7 +18,7 @@ SIMULATED = ".simulated"
 def state(directory: Path, file: str) -> Record:
     """What ``entrain results`` says of a file: its ``state`` and a ``message``. A file that it does not list counts as current."""
     # Perturbations are no part of the version, because they leave all other results as they are.
-    verdicts = stamps(directory, "perturbations/*-verdicts.csv") if file.startswith("perturbations/") else ()
+    verdicts = _stamps(directory, "perturbations/*-verdicts.csv") if file.startswith("perturbations/") else ()
     return _listed(directory, version(directory) + verdicts).get(file, Record(state="current", message=""))
 
 
@@ -40,12 +40,12 @@ def check(directory: Path, file: str) -> None:
 def version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever a file was written. Entrain replaces files, or appends to the learning curve."""
     names = ("ckpt*.json", "provenance.json", "entrain.conf", "learning-curve.csv", "test.h5", "spikes.h5", "comparison*", "fit.json")
-    return stamps(directory, *names, "cross-validation.csv", "fold*/ckpt*.json")
+    return _stamps(directory, *names, "cross-validation.csv", "fold*/ckpt*.json")
 
 
 def test_version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever the network was trained or tested."""
-    return stamps(directory, "ckpt*.json", "test.h5")
+    return _stamps(directory, "ckpt*.json", "test.h5")
 
 
 def last_simulation(directory: Path) -> Optional[Path]:
@@ -66,7 +66,7 @@ def last_comparison(directory: Path) -> Path:
     return folder if inputs["weights_digest"] == (digest.decode() if isinstance(digest, bytes) else digest) else directory
 
 
-def stamps(directory: Path, *patterns: str) -> Tuple[Tuple[int, int], ...]:
+def _stamps(directory: Path, *patterns: str) -> Tuple[Tuple[int, int], ...]:
     files = sorted(file for pattern in patterns for file in directory.glob(pattern))
     return tuple((found.st_ino, found.st_mtime_ns) for found in (file.stat() for file in files if file.exists()))
 

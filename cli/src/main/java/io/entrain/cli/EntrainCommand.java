@@ -41,6 +41,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.ReportRequest;
 import io.entrain.request.Request;
 import io.entrain.request.ResultsRequest;
+import io.entrain.request.RewireRequest;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.result.provenance.Release;
@@ -87,7 +88,7 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
               CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
-              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, ExportRequest.class, ImportRequest.class,
+              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class, ExportRequest.class, ImportRequest.class,
               ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 /** What a user asks a job for. The annotation {@link Command} of a subclass has its name and its help. */
 public abstract sealed class Request extends OptionGroup
     permits AnalyseRequest, CompareRequest, ConvertRequest, ExportRequest, ImportRequest, InspectRequest, ReportRequest, ResultsRequest,
-    Submittable {
+    RewireRequest, Submittable {
   static final String DEFAULT_CHECKPOINT = "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
   public static final String DEFAULT_FORMAT = "pdf";
   public static final String FORMAT_HELP = "Format of figures: pdf, svg or png (default: ${DEFAULT-VALUE}).";

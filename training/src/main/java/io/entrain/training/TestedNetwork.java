@@ -19,6 +19,7 @@ import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentIdentity;
 import io.entrain.training.experiment.RandomTrialInputs;
+import io.entrain.training.experiment.Rewiring;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TargetRates;
 import io.entrain.training.experiment.TaskTables;
@@ -130,7 +131,9 @@ public final class TestedNetwork {
       Consumer<String> warnings) {
     CheckpointStore store = new CheckpointStore(directory, config.digest());
     if (wanted == null && store.highestLoop().isEmpty()) {
-      warnings.accept("there is no checkpoint: testing the untrained network");
+      if (!Rewiring.isResult(directory)) {
+        warnings.accept("there is no checkpoint: testing the untrained network");
+      }
       return WeightsId.UNTRAINED;
     }
     store.setExperiment(digest.get());

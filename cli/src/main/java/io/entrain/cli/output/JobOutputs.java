@@ -14,6 +14,7 @@ import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.RewireJob;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.job.convert.ConvertJob;
@@ -38,6 +39,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.ReportRequest;
 import io.entrain.request.Request;
 import io.entrain.request.ResultsRequest;
+import io.entrain.request.RewireRequest;
 import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
@@ -113,6 +115,7 @@ public final class JobOutputs implements JobOutput.Provider {
       case InspectRequest inspect -> new Shown<>(
           new InspectOutput(screen), context -> InspectJob.run(inspect, context), (console, result) -> console.print(inspect.path, result));
       case ExportRequest export -> new Shown<>(new JobConsole(screen), context -> ExportJob.run(export, context), ShortOutputs::export);
+      case RewireRequest rewire -> new Shown<>(new JobConsole(screen), context -> RewireJob.run(rewire, context), ShortOutputs::rewired);
       case ImportRequest imported -> new Shown<>(
           new JobConsole(screen), context -> ImportJob.run(imported, context),
           (console, result) -> ShortOutputs.imported(console, result, imported.directory));

@@ -3,6 +3,7 @@ package io.entrain.cli.output;
 import io.entrain.files.SafeText;
 import io.entrain.job.ExportJob;
 import io.entrain.job.ImportJob;
+import io.entrain.job.RewireJob;
 import io.entrain.job.fit.ListedResult;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
@@ -18,6 +19,12 @@ final class ShortOutputs {
   static void export(JobConsole console, ExportJob.Result result) {
     console.printFiles(result.files());
     console.screen.line("run a trial with: python3 " + result.script());
+    console.screen.result(result);
+  }
+
+  static void rewired(JobConsole console, RewireJob.Result result) {
+    console.endStep();
+    console.screen.line(SafeText.printableWords(result.directory() + " begins with the changed weights of " + result.origin()));
     console.screen.result(result);
   }
 

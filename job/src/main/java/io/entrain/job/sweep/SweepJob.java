@@ -32,6 +32,7 @@ import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.Rewiring;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.InitialCouplings;
 import io.entrain.training.initialisation.WiringOptions;
@@ -71,6 +72,7 @@ public final class SweepJob implements SweepListener {
 
   public static Result run(SweepRequest request, JobContext context) {
     request.check();
+    Rewiring.refuseResult(request.directory, "sweep");
     List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
     JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
     return limited.run(
