@@ -9,6 +9,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.CurrentTable;
 import io.entrain.recordings.FeedForwardSource;
 import io.entrain.recordings.TableFile;
 import io.entrain.recordings.TargetSource;
@@ -48,7 +49,7 @@ public final class SourceResolver {
     if (sources.embed) {
       resolver.requireEmbeddable();
     }
-    return new InitOptions(
+    InitOptions options = new InitOptions(
         Objects.requireNonNullElse(sources.tasks, resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
         (long) Objects.requireNonNullElse(sources.stimulusLimit, InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
         new NeuronChoice(Optional.ofNullable(sources.trainOnly), Optional.ofNullable(sources.holdOutNeurons), sources.embed),
@@ -56,6 +57,7 @@ public final class SourceResolver {
             Optional.ofNullable(sources.wiring).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring).map(EdgeFile::read),
             Optional.ofNullable(sources.excitatory), Optional.ofNullable(sources.connect)),
         GivenSettings.NONE);
+    return sources.stimulus == null ? options : options.with(CurrentTable.read(sources.stimulus));
   }
 
   private void requireEmbeddable() {

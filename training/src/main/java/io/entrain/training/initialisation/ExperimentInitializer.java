@@ -125,7 +125,9 @@ public final class ExperimentInitializer {
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
     options.wiring().couplings().map(InitialCouplings::penalty).ifPresent(files::writeChangePenalty);
-    List<TaskStimulus> stimulus = generator.stimulus(plan.tasks(), options.largestStimulus());
+    List<TaskStimulus> stimulus = options.stimulus() == null
+        ? generator.stimulus(plan.tasks(), options.largestStimulus())
+        : generator.stimulus(options.stimulus(), plan.tasks(), plan.tasks() - stimulations.size());
     files.writeStimulus(stimulus);
     if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {
       notes.add(ExperimentFiles.DRAWN_STIMULUS);
