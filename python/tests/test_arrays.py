@@ -18,7 +18,7 @@ STORED = Path(__file__).resolve().parents[2] / "training/src/test/resources/rele
 N = 32
 SMALL: Dict[str, Any] = dict(
     Ncells=N, K=4, L=4, LX=3, dt="0.5 ms", refrac="0.5 ms", stim_on="20 ms", stim_off="40 ms", train_duration="200 ms", learn_every="20 ms",
-    u0_skip_time="50 ms", seed=1)
+    u0_skip_time="50 ms", sig=0.5, X_bale=1.0, X_bali=1.0, seed=1)
 
 
 class WithNetworks(unittest.TestCase):
@@ -33,6 +33,11 @@ class WithNetworks(unittest.TestCase):
         network = entrain.open(self.folder / name, **SMALL)
         network.init(**sources)
         return network
+
+    def assert_same_spikes(self, one: entrain.Experiment, other: entrain.Experiment) -> None:
+        first, second = (each.simulate(2, seed=1) for each in (one, other))
+        self.assertGreater(len(first.times_s), 20)
+        np.testing.assert_array_equal((first.times_s, first.neuron), (second.times_s, second.neuron))
 
     def weights(self) -> np.ndarray:
         """They have single precision, as those of a network."""
@@ -79,7 +84,7 @@ class SourcesTest(WithNetworks):
         files = {name: f"{self.folder}/all.h5:/{name}" for name in arrays}
         read = self.network("read", **{**files, "rates": self.folder / "all.h5"}, dataset="rates")
         np.testing.assert_array_equal(given.targets(), read.targets())
-        np.testing.assert_array_equal(given.simulate(2, seed=1).times_s, read.simulate(2, seed=1).times_s)
+        self.assert_same_spikes(given, read)
         self.assertEqual(list(given.sweep(loops=1, seeds=1, trials=2).state), ["complete"])
 
     def test_should_take_excitatory_neurons_as_a_mask_or_as_indices(self) -> None:
@@ -110,6 +115,89 @@ class SourcesTest(WithNetworks):
         (network.directory / "neurons.csv").unlink()
         network.init(rates=rates)
         self.assertNotIn("components", network.analyse(2))
+
+
+class StimulusTest(WithNetworks):
+    def test_should_hold_each_row_of_a_stimulus_and_take_its_conditions(self) -> None:
+        stimulus = self.random.normal(size=(2, 4, N)).astype(np.float32)
+        np.testing.assert_array_equal(self.network(stimulus=stimulus).stimulus(), stimulus.repeat(10, axis=1))
+        self.assertRaisesRegex(entrain.EntrainError, "^stimulus: has the shape .* at most 40 rows", self.network, stimulus=np.ones((41, N)))
+
+    def test_should_simulate_the_same_with_the_stimulus_that_has_come_out(self) -> None:
+        first = self.network(stimulus=self.random.normal(size=(2, 1, N)))
+        second = self.network("second", stimulus=first.stimulus())
+        self.assert_same_spikes(second, first)
+
+
+class DriveTest(WithNetworks):
+    def test_should_give_each_neuron_its_current_at_its_time(self) -> None:
+        """Without synapses and noise, a potential that is below the threshold follows its own input alone."""
+        network = entrain.open(self.folder, **{**SMALL, "K": 0, "LX": 0, "sig": 0, "X_bale": 0, "X_bali": 0})
+        network.init(wiring=np.zeros((N, N)), stimulus=np.zeros(N))
+        currents = np.array([[0.2, 0.0], [0.6, -0.4]])
+        driven = network.simulate(1, seed=1, drive=([9, 4], currents), record=[9, 4, 5], record_every=0.1).intracellular
+        np.testing.assert_allclose(driven.times_s, [0.1, 0.2])
+        np.testing.assert_allclose(driven.potential[0], np.c_[currents, [0, 0]], atol=0.01)
+
+    def test_should_count_only_neurons_with_a_current_as_driven(self) -> None:
+        mode = np.where(np.arange(N) % 8 == 0, 0.5, 0)
+        effect = self.network().perturb(2, drive=mode, controls=1)
+        np.testing.assert_array_equal(effect.neurons, [0, 8, 16, 24])
+
+    def test_should_store_different_currents_under_different_names(self) -> None:
+        network, ramp = self.network(), np.linspace(0, 1, 10)[:, None]
+        names = {network.perturb(2, drive=("25%", each)).name for each in (ramp, ramp[::-1], ramp.copy())}
+        self.assertEqual((len(names), set(network.perturbations)), (2, names))
+        self.assertRaisesRegex(entrain.EntrainError, r"(?m)^drive: .* the shape \(time, 1\)", network.perturb, 2, drive=("25%", ramp[:, 0]))
+
+
+class IntracellularTest(WithNetworks):
+    def test_should_cross_the_threshold_at_the_spikes_and_change_none_of_them(self) -> None:
+        network = self.network(tasks=2)
+        spikes = network.simulate(3, seed=1, record=np.arange(N)[::-1])
+        trial, time, column = np.nonzero(spikes.intracellular.potential[:, :-1] > 1)
+        crossings = sorted(zip(trial, spikes.intracellular.times_s[time], spikes.intracellular.neurons[column]))
+        self.assertGreater(len(crossings), 20)
+        self.assertEqual(crossings, [each for each in zip(spikes.trial, spikes.times_s, spikes.neuron) if each[1] > 0])
+        self.assertEqual(spikes.intracellular.conditions, spikes.conditions)
+        np.testing.assert_array_equal(network.simulate(3, seed=1).times_s, spikes.times_s)
+        self.assertRaisesRegex(entrain.EntrainError, "no such file", network.results().intracellular)
+
+    def test_should_refuse_too_many_samples(self) -> None:
+        with self.assertRaisesRegex(entrain.EntrainError, "2000 trials x 400 times x 32 neurons: must be at most 25000000"):
+            self.network().simulate(2000, record=np.arange(N))
+
+
+class RewiringTest(WithNetworks):
+    def fit(self, release: str, name: str) -> entrain.FittedNetwork:
+        with zipfile.ZipFile(STORED / f"{release}.zip") as source:
+            source.extractall(self.folder)
+        return entrain.FittedNetwork.open(self.folder / name)
+
+    def test_should_simulate_the_same_with_the_same_weights(self) -> None:
+        network = self.network()
+        network.train(3).wait()
+        same = network.rewire(self.folder / "same", wiring=network.plastic_synapses().to_matrix(), static_wiring=network.static_synapses())
+        self.assert_same_spikes(same, network)
+
+    def test_should_shuffle_a_fit_into_a_network_without_its_results(self) -> None:
+        fit = self.fit("f088561d", "fitted")
+        before = {file: file.read_bytes() for file in fit.directory.rglob("*") if file.is_file()}
+        weights = fit.plastic_synapses().to_matrix() + fit.static_synapses().to_matrix()
+        shuffled = self.random.permutation(weights.ravel()).reshape(weights.shape)
+        control = fit.rewire(self.folder / "shuffled", wiring=shuffled)
+        np.testing.assert_array_equal(control.plastic_synapses().to_matrix(), shuffled)
+        self.assertNotIsInstance(entrain.open(control.directory), entrain.FittedNetwork)
+        self.assertRaises(entrain.EntrainError, control.results)
+        self.assertEqual({each.verdict for each in control.perturb(2, silence="25%").verdicts}, {"unchecked"})
+        spikes = control.simulate(2, seed=1)
+        control.train(2).wait()
+        self.assertRaisesRegex(entrain.EntrainError, "changed weights", entrain.fit, control.directory, fit.recording)
+        self.assertRaisesRegex(entrain.EntrainError, "is not replaced", control.rewire, fit.directory, wiring=shuffled)
+        self.assertEqual({file: file.read_bytes() for file in fit.directory.rglob("*") if file.is_file()}, before)
+        original = fit.simulate(2, seed=1)
+        self.assertEqual((spikes.conditions, spikes.window_s), (original.conditions, original.window_s))
+        np.testing.assert_array_equal(spikes.unit_ids, original.unit_ids)
 
 
 if __name__ == "__main__":
