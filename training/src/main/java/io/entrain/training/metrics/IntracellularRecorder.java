@@ -130,8 +130,9 @@ public final class IntracellularRecorder {
       float[][] ofTrials = samples[quantity];
       writer.blocks(QUANTITIES.get(quantity), ElementType.FLOAT32, new long[] {count, rows, neurons.length}, count, i -> ofTrials[i]);
     }
+    String unit = config.dynamics().cell().potentialUnit();
     Directories.create(folder);
-    writer.write(folder.resolve(NAME));
+    (unit.isEmpty() ? writer : writer.unit(QUANTITIES.getFirst(), unit)).write(folder.resolve(NAME));
   }
 
   /** Deletes the file of earlier trials from a folder, so that it is not taken for that of the new ones. */
