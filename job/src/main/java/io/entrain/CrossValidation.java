@@ -4,11 +4,13 @@ import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
 import io.entrain.job.Warning;
+import io.entrain.job.fit.CompareFoldsJob;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.UnitAgreement;
+import io.entrain.request.CompareRequest;
 import io.entrain.request.ReportRequest;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
@@ -71,6 +73,15 @@ public final class CrossValidation {
   /** The same for the share of the networks less that of their denoised baselines. */
   public Estimate denoisedDifference() {
     return result.denoisedDifference();
+  }
+
+  /**
+   * The share of these networks less that of another cross-validation of the same recording, with the paired standard error over folds.
+   *
+   * @throws ConfigException if one of them is not complete, or if they were scored in different trials
+   */
+  public Estimate minus(Path other) {
+    return CompareFoldsJob.run(CompareRequest.of(directory, other), new ProgressAdapter(progress).context(threads)).difference();
   }
 
   /** The mean over the fits of their scores with cut synapses; empty unless all of them have these. */

@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
     name = "compare",
     description = {
       "Compare the spikes of a network with a recording.",
-      "Both must have the same neurons and conditions. 'fit' does this itself; for other networks, first run the test below."
+      "Both must have the same neurons and conditions. 'fit' does this itself; for other networks, first run the test below.",
+      "Given the directories of two cross-validations, compare their scores fold by fold."
     },
     footer = {"  entrain test my-data -n 100 --spikes all", "  entrain compare my-data session.h5 --bin 10"})
 public final class CompareRequest extends Request {

@@ -21,6 +21,7 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.JoiningProcess;
 import io.entrain.job.Warning;
+import io.entrain.request.CompareRequest;
 import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
@@ -132,8 +133,21 @@ class CrossValidationJobIT {
   }
 
   @Test
+  void shouldRefuseToCompareWithWhatIsNoCrossValidationOfTheSameRecording() {
+    JobContext context = JobContext.local(1, JobListener.NONE);
+    assertThatThrownBy(() -> CompareFoldsJob.run(CompareRequest.of(study, recording), context)).hasMessageContaining("name another one");
+    CompareRequest request = CompareRequest.of(study, temporary);
+    CrossValidationPlan plan = CrossValidationPlan.read(study).orElseThrow();
+    plan.write(temporary);
+    assertThatThrownBy(() -> CompareFoldsJob.run(request, context)).hasMessageContaining("fold1-seed7: has no current score");
+    new CrossValidationPlan(plan.spec(), plan.folds(), plan.seeds(), "0".repeat(16), plan.designOverrides()).write(temporary);
+    assertThatThrownBy(() -> CompareFoldsJob.run(request, context)).hasMessageContaining("have learned different recordings");
+  }
+
+  @Test
   void shouldGiveTheSameScoresAndEffectsInJava() {
     CrossValidation java = Entrain.crossValidate(temporary, recording, FitOptions.defaults().loops(6).seed(8));
+    assertThat(java.minus(study).mean()).isCloseTo(java.explained().mean() - result.explained().mean(), within(1e-12)).isNotZero();
     assertThat(java.fits().getLast().weightsDigest()).isEqualTo(result.fits().getLast().weightsDigest());
     assertThat(java.psthDifference().mean()).isCloseTo(java.explained().mean() - java.psthBaseline().mean(), within(1e-12));
     assertThat(java.perturb(Perturbation.silence("1:5").trials(2)).groups().getFirst().fits()).hasSize(CoupledRecording.FOLDS);

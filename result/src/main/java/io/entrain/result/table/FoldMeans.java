@@ -28,6 +28,7 @@ public final class FoldMeans {
   private static final String NETWORK = "explained";
   private static final String PSTH = "psth_explained";
   private static final String DENOISED = "denoised_explained";
+  private static final double ROUNDING = 1e-6;
 
   /** A row of a table of shares of variance, and the fold that it belongs to. */
   record Row(int fold, AttributeTable table, int index) {
@@ -40,6 +41,9 @@ public final class FoldMeans {
       return table.has(score + "_of_total") ? share(score + "_of_total") : share(score) * share(EXPLAINABLE);
     }
   }
+
+  /** The scores of two cross-validations in a fold, averaged over their seeds; NaN if its responses do not stand out from the noise. */
+  public record Pair(int fold, double explained, double otherExplained, double difference) {}
 
   private final List<Row> rows;
 
@@ -97,6 +101,34 @@ public final class FoldMeans {
 
   public Estimate denoisedDifference() {
     return pooled(row -> row.part(NETWORK) - row.part(DENOISED));
+  }
+
+  /** Whether both have the same folds with the same explainable variance, as scores of the same trials and times do. */
+  public boolean hasSameTrials(FoldMeans other) {
+    List<Row> own = folds().stream().map(List::getFirst).toList();
+    List<Row> others = other.folds().stream().map(List::getFirst).toList();
+    return own.size() == others.size() && IntStream.range(0, own.size()).allMatch(
+        i -> own.get(i).fold == others.get(i).fold
+            && Math.abs(own.get(i).share(EXPLAINABLE) - others.get(i).share(EXPLAINABLE)) < ROUNDING);
+  }
+
+  /** This score minus another one {@linkplain #hasSameTrials of the same trials}. */
+  public Estimate minus(FoldMeans other) {
+    return pooled(row -> row.part(NETWORK) - other.explainedPart(row.fold));
+  }
+
+  /** This score beside another one of the same trials, in each fold. */
+  public List<Pair> pairs(FoldMeans other) {
+    return folds().stream().map(List::getFirst).map(row -> {
+      double signal = row.share(EXPLAINABLE) > 2 * row.share(EXPLAINABLE + "_error") ? row.share(EXPLAINABLE) : Double.NaN;
+      double own = explainedPart(row.fold) / signal;
+      double others = other.explainedPart(row.fold) / signal;
+      return new Pair(row.fold, own, others, own - others);
+    }).toList();
+  }
+
+  private double explainedPart(int fold) {
+    return Vectors.mean(rows.stream().filter(row -> row.fold == fold).toList(), row -> row.part(NETWORK));
   }
 
   /** The seeds of a fold are no independent samples of the recording, so they are averaged first. */

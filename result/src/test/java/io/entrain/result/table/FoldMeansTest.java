@@ -29,6 +29,29 @@ class FoldMeansTest {
   }
 
   @Test
+  void shouldCancelWhatTwoScoresShareInTheErrorOfTheirDifference() {
+    FoldMeans own = new FoldMeans(List.of(row(1, 20, 40), row(1, 20, 44), row(2, 20, 94)));
+    FoldMeans other = new FoldMeans(List.of(row(1, 20, 40), row(2, 20, 90)));
+    assertThat(own.hasSameTrials(other)).isTrue();
+    assertThat(own.minus(other).mean()).isCloseTo(0.03, within(1e-12));
+    assertThat(own.minus(other).error()).isCloseTo(0.01, within(1e-12));
+    assertThat(own.pairs(other).getFirst().difference()).isCloseTo(0.02, within(1e-12));
+  }
+
+  @Test
+  void shouldGiveNoPairOfScoresForAFoldWithoutAClearSignal() {
+    FoldMeans means = new FoldMeans(List.of(row(1, 22, 50), row(2, 2, 300)));
+    assertThat(means.pairs(means)).extracting(FoldMeans.Pair::difference).containsExactly(0.0, Double.NaN);
+  }
+
+  @Test
+  void shouldKnowScoresOfOtherTrials() {
+    FoldMeans own = new FoldMeans(List.of(row(1, 20, 40), row(2, 20, 90)));
+    assertThat(own.hasSameTrials(new FoldMeans(List.of(row(1, 20, 40), row(2, 21, 90))))).isFalse();
+    assertThat(own.hasSameTrials(new FoldMeans(List.of(row(1, 20, 40))))).isFalse();
+  }
+
+  @Test
   void shouldHaveNoMeanWithoutASignal() {
     assertThat(new FoldMeans(List.of(row(1, 9, 50), row(2, 1, 400))).explained().mean()).isNaN();
   }
