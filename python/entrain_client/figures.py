@@ -45,9 +45,11 @@ def of_document(data: Record, ax: Any) -> Figure:
         axis.set_title(_literal(panel.title), fontsize="medium")
         axis.set(xlabel=_literal(panel.x.label), ylabel=_literal(panel.y.label), xlim=(panel.x.lower, panel.x.upper))
         axis.set_ylim(sorted([panel.y.lower, panel.y.upper], reverse=panel.y.inverted))
-        for side, names in ((axis.xaxis, panel.x.names), (axis.yaxis, panel.y.names)):
-            if names:
-                side.set_ticks(range(len(names)), list(map(_literal, names)))
+        for side, scale in ((axis.xaxis, panel.x), (axis.yaxis, panel.y)):
+            if scale.names:
+                side.set_ticks(range(len(scale.names)), list(map(_literal, scale.names)))
+            elif scale.whole:
+                side.set_major_locator(plt.MaxNLocator(integer=True))
     keys.pop("", None)
     if keys:
         axes[0].legend(keys.values(), keys, fontsize="small")
