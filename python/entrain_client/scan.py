@@ -98,7 +98,7 @@ class Scan:
 
         ``ax``: axes to draw on, one for each group, and perhaps one more for the recovery. ``x``: the column of the ``table`` on the
         horizontal axis; by default the first that varies among the times, the number and the target. ``groups``: those to draw; by default
-        all.
+        all. For a cross-validation, lines show the mean over folds with its standard error, and pale markers the single fits.
         """
         from . import scan_figure
 
@@ -110,8 +110,9 @@ class Scan:
         if x is not None and x not in self.table:
             raise EntrainError(f"x = {x!r}: must be a column of the table, such as {variables[0]}")
         x = x or variables[0]
-        series = [name for name in [*variables, *self._varying_fits()] if not self._follows(name, x)]
-        return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, self._common_title(), ax)
+        over_folds = "fold" in self.table and x not in ("fold", "seed")
+        series = [name for name in [*variables, *([] if over_folds else self._varying_fits())] if not self._follows(name, x)]
+        return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, self._common_title(), over_folds, ax)
 
     def _independent_variables(self) -> List[str]:
         """The columns that tell the perturbations apart, without those that follow from an earlier one, as the end from the beginning."""

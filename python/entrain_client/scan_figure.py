@@ -14,9 +14,14 @@ _MAX_SERIES_IN_LEGEND = 10
 _MARKERS = {"supported": "oph", "doubted": "X", "unchecked": "s"}
 
 
-def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], event: str, title: str, ax: Any) -> Figure:
-    """A panel for each group, and one for the recovery. Rows that agree in the columns ``series`` are joined by a line."""
+def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], event: str, title: str, over_folds: bool, ax: Any) -> Figure:
+    """A panel for each group, and one for the recovery. Rows that agree in the columns ``series`` are joined by a line.
+
+    ``over_folds``: whether that line goes through their means over folds.
+    """
     recovers = np.isfinite(table.recovery)
+    if over_folds:  # a mean of only those fits that have a recovery would be biased
+        recovers = ~np.isin(table.name, table.name[~recovers])
     figure, axes = _panels(_effect_panels(True if recovers.any() else None, ax, len(groups)), ax)
     numeric = table[x].dtype.kind in "iuf"
     categories = list(dict.fromkeys(table[x].tolist()))
@@ -28,7 +33,8 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
         for label, color in colors.items():
             own = np.flatnonzero(rows & (labels == label))
             own = own[np.argsort(positions[own], kind="stable")]
-            axis.errorbar(positions[own], y[own], error[own], color=color, linestyle="-" if numeric else "", linewidth=1, marker=marker)
+            points = _means_over_folds(positions[own], y[own], table.fold[own]) if over_folds else (positions[own], y[own], error[own])
+            axis.errorbar(*points, color=color, linestyle="-" if numeric else "", linewidth=1, marker="D" if over_folds else marker)
         axis.axhline(0, color="black", linewidth=0.8)
         axis.set_xlabel(_literal(_axis_label(x, event)))
         if not numeric:
@@ -41,7 +47,8 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
         lines(axis, table.group == group, table.change_hz, table.high_hz - table.change_hz, "")
         for text, marker in markers.items():
             rows = (table.group == group) & (table.verdict_text == text)
-            axis.scatter(positions[rows], table.change_hz[rows], c=[colors[label] for label in labels[rows]], marker=marker, zorder=3)
+            style = dict(alpha=0.35, s=18, zorder=1) if over_folds else dict(zorder=3)
+            axis.scatter(positions[rows], table.change_hz[rows], c=[colors[label] for label in labels[rows]], marker=marker, **style)
         ranged = (table.group == group) & np.isfinite(table.range_low_hz)
         axis.vlines(positions[ranged], table.range_low_hz[ranged], table.range_high_hz[ranged], **RANGE_STYLE)
         axis.set(title=_literal(f"effect on {group}"), ylabel="change in the network (Hz)")
@@ -50,6 +57,8 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
         axes[-1].axhline(100, color="black", linewidth=0.8)
         axes[-1].set(title="recovery", ylabel="recovery ± s.e. (%)")
     keys = [plt.Line2D([], [], color="0.3", linestyle="", marker=marker, label=text) for text, marker in markers.items()]
+    if over_folds:
+        keys.insert(0, plt.Line2D([], [], color="0.3", marker="D", label="mean ± s.e. over folds"))
     if np.isfinite(table.range_low_hz).any():
         keys.append(plt.Line2D([], [], label="range in the brain", **RANGE_STYLE))
     if series and len(colors) <= _MAX_SERIES_IN_LEGEND:
@@ -60,6 +69,19 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
     else:  # the figure may have other panels
         axes[0].legend(handles=keys, fontsize="small", title=_literal(title), title_fontsize="x-small")
     return figure
+
+
+def _means_over_folds(positions: np.ndarray, values: np.ndarray, folds: np.ndarray) -> "tuple[np.ndarray, np.ndarray, np.ndarray]":
+    """Each position, with the mean and its standard error. The seeds of a fold are no independent samples, so they are averaged first."""
+    distinct = np.unique(positions)
+    means, errors = np.empty(len(distinct)), np.full(len(distinct), np.nan)
+    for index, position in enumerate(distinct):
+        here = positions == position
+        of_folds = [values[here & (folds == fold)].mean() for fold in np.unique(folds[here])]
+        means[index] = np.mean(of_folds)
+        if len(of_folds) > 1:
+            errors[index] = np.std(of_folds, ddof=1) / np.sqrt(len(of_folds))
+    return distinct, means, errors
 
 
 def _panels(count: int, ax: Any) -> "tuple[Figure, np.ndarray]":

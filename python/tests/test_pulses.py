@@ -57,6 +57,11 @@ class PulsesTest(unittest.TestCase):
         scan = study.scan(10, silence="1:3", during_s=[(0.1, 0.15), (0.15, 0.2)])
         self.assertEqual(list(zip(scan.table.fold, scan.table.from_s)), [(1, 0.1), (1, 0.15), (2, 0.1), (2, 0.15)])
         self.assertEqual(scan.table.recovery[3], study.networks[1].perturbation(scan[3].name).recovery)
+        (line,) = scan.plot().axes[0].containers
+        changes_hz = scan.table.change_hz.reshape(2, 2)
+        np.testing.assert_allclose(line[0].get_ydata().astype(float), changes_hz.mean(axis=0))
+        np.testing.assert_allclose([np.ptp(bar[:, 1]) for bar in line[2][0].get_segments()], np.ptp(changes_hz, axis=0))
+        self.assertEqual(len(scan.plot(x="fold").axes[0].containers), 2)
 
     def test_generates_mean_rates_and_measures_the_recovery(self) -> None:
         ramp = np.linspace(0, 30, 40)[:, None]
