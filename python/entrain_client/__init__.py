@@ -14,7 +14,7 @@ Indices of neurons, conditions and trials count from 0, and loops from 1. Join a
 
 from .cluster import Cluster, Run, connect
 from .command import EntrainError, EntrainWarning
-from .cross_validation import CrossValidation, FoldEffects, cross_validate
+from .cross_validation import CrossValidation, FoldComparison, FoldEffects, cross_validate
 from .data_directory import Experiment
 from .document import Document
 from .example import example_recording
@@ -33,7 +33,7 @@ __version__ = "0.9.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork",
-    "FoldEffects", "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses", "TestResults",
-    "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording", "fit", "import_run",
-    "inspect", "open", "perturb",
+    "FoldComparison", "FoldEffects", "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses",
+    "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording", "fit",
+    "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

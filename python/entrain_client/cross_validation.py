@@ -51,6 +51,28 @@ class FoldEffects(Tables):
         return figures.fold_effects(self["folds"], self.recovery, ax)
 
 
+class FoldComparison(Tables):
+    """The held-out scores of two cross-validations, as fractions. Created by :meth:`CrossValidation.compare`.
+
+    ``folds``: a table with the ``fold``, the scores ``explained`` and ``other_explained``, and their ``difference``; NaN for a fold that is
+    too noisy. The attribute ``difference`` has the ``mean`` of all folds together, and its paired standard ``error``.
+    ``document``: the :class:`Document` with the answer.
+    """
+
+    difference: Any = None
+    document: Any = None
+
+    def __repr__(self) -> str:
+        return repr(self.document)
+
+    def _repr_html_(self) -> str:
+        return str(self.document._repr_html_())
+
+    def plot(self, ax: Any = None) -> Any:
+        """Draws both scores in each fold, and their difference. ``ax``: two axes to draw on. Needs Matplotlib; returns its figure."""
+        return self.document.plot(ax=ax)
+
+
 class CrossValidation:
     """The fits of a recording with each fold held out in turn. Created by :func:`cross_validate` or :meth:`CrossValidation.open`.
 
@@ -121,6 +143,16 @@ class CrossValidation:
         if effects is None:
             return figures.folds(self.scores, None, ax)
         return figures.folds(self.scores, effects["folds"], ax, effects.get("recovery"))
+
+    def compare(self, other: Union["CrossValidation", str, "os.PathLike[str]"]) -> FoldComparison:
+        """Compares the scores with those of another cross-validation of the same recording, fold by fold.
+
+        >>> study.compare(entrain.cross_validate("generated", "two-areas.h5", inputs="pulses")).difference
+        """
+        (result,) = command.run("compare", self.directory, other.directory if isinstance(other, CrossValidation) else Path(other))
+        comparison = FoldComparison(folds=_table(result.folds) if result.folds else Record(), warnings=[])
+        vars(comparison).update(difference=_estimate(result.difference), document=document_of(result))
+        return comparison
 
     @property
     def networks(self) -> List[FittedNetwork]:

@@ -68,8 +68,15 @@ class StoredResultsTest(unittest.TestCase):
         scores, changes = study.plot(effects).axes
         np.testing.assert_allclose(scores.containers[0][0].get_ydata().astype(float), 100 * study.scores.explained)
         self.assertEqual(changes.get_legend_handles_labels()[1], ["not checked"])
+        other = entrain.cross_validate(self.folder / "other", recording, nloops=1, no_couplings=True)
+        compared = study.compare(other)
+        np.testing.assert_allclose(compared.folds.difference, study.scores.explained - other.scores.explained, atol=1e-6)
+        self.assertAlmostEqual(compared.difference.mean, study.explained.mean - other.explained.mean)
+        self.assertRegex(repr(compared), r"^The first minus the other is [+-][\d.]+ ± [\d.]+ points")
+        self.assertEqual([set(axis.get_xticks() % 1) for axis in compared.plot().axes], [{0}, {0}])
         with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
             list(study.networks[1].train(1, threads=1))
+        self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1: has no current score", other.compare, study.directory)
         with self.assertRaisesRegex(entrain.EntrainError, "fold2-seed1, which is not the current one"):
             entrain.CrossValidation.open(study.directory)
 
