@@ -18,22 +18,28 @@ final class ExponentialKernel {
   private ExponentialKernel() {}
 
   /**
-   * exp(x) = 2^k exp(r), with the whole number k that is nearest to x / ln 2, and the Taylor series of exp(r). The JIT compiler vectorises
-   * this loop, which it cannot do with {@link StrictMath}. The result is 0 below -87.7, and infinite above 88.4.
+   * exp(x) = 2^k exp(r), with the whole number k that is nearest to x / ln 2, and the Taylor series of exp(r). The result is 0 below -87.7,
+   * and infinite above 88.4. The JIT compiler vectorises the first two loops, but no loop that reads the bits of a number.
+   *
+   * @param x is overwritten; must be neither of the other arrays, which can be the same
    */
-  static void exp(float[] argument, float[] result, int count) {
+  static void exp(float[] argument, float[] x, float[] result, int count) {
     for (int i = 0; i < count; i++) {
-      float x = Math.min(Math.max(argument[i], -88f), 89f);
-      float rounded = Math.fma(x, LOG2_E, ROUNDER);
-      float k = rounded - ROUNDER;
-      float r = Math.fma(k, -LN2_LOW, Math.fma(k, -LN2_HIGH, x));
+      x[i] = Math.min(Math.max(argument[i], -88f), 89f);
+    }
+    for (int i = 0; i < count; i++) {
+      float k = Math.fma(x[i], LOG2_E, ROUNDER) - ROUNDER;
+      float r = Math.fma(k, -LN2_LOW, Math.fma(k, -LN2_HIGH, x[i]));
       float series = Math.fma(r, Math.fma(r, Math.fma(r, Math.fma(r, 1f / 5040, 1f / 720), 1f / 120), 1f / 24), 1f / 6);
-      series = Math.fma(r, Math.fma(r, Math.fma(r, series, 0.5f), 1f), 1f);
-      result[i] = series * Float.intBitsToFloat((Float.floatToRawIntBits(rounded) + EXPONENT_BIAS) << FRACTION_BITS);
+      result[i] = Math.fma(r, Math.fma(r, Math.fma(r, series, 0.5f), 1f), 1f);
+    }
+    for (int i = 0; i < count; i++) {
+      result[i] *= Float.intBitsToFloat((Float.floatToRawIntBits(Math.fma(x[i], LOG2_E, ROUNDER)) + EXPONENT_BIAS) << FRACTION_BITS);
     }
   }
 
-  static void exp(double[] argument, double[] result, int count) {
+  /** The same in double precision, where accuracy matters more than speed. */
+  static void exp(double[] argument, double[] x, double[] result, int count) {
     for (int i = 0; i < count; i++) {
       result[i] = StrictMath.exp(argument[i]);
     }

@@ -18,7 +18,7 @@ final class FloatEquationKernel {
   /** Powers up to this one are computed by multiplication, which is much faster than {@link StrictMath#pow}. */
   private static final int MAX_FACTORS = 8;
 
-  /** One loop. Its result can be one of its operands. */
+  /** One loop. Its result can be one of its operands. The right one of {@code exp} is scratch space. */
   record Instruction(Operation operation, float[] left, float[] right, float[] result) {}
 
   /** The value of each variable for each of the neurons that are computed together. */
@@ -56,6 +56,8 @@ final class FloatEquationKernel {
         program.add(new Instruction(Operation.MULTIPLY, product, left, factors == exponent ? result : temporary(next)));
         product = program.getLast().result();
       }
+    } else if (formula.operation() == Operation.EXP) {
+      program.add(new Instruction(Operation.EXP, left, temporary(free + 1), result));
     } else {
       program.add(new Instruction(formula.operation(), left, operand(formula.right(), next, program), result));
     }
@@ -93,7 +95,7 @@ final class FloatEquationKernel {
         case DIVIDE -> divide(next.left, next.right, next.result, count);
         case MIN -> min(next.left, next.right, next.result, count);
         case MAX -> max(next.left, next.right, next.result, count);
-        case EXP -> ExponentialKernel.exp(next.left, next.result, count);
+        case EXP -> ExponentialKernel.exp(next.left, next.right, next.result, count);
         default -> oneByOne(next, count);
       }
     }
