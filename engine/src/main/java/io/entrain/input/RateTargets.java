@@ -3,7 +3,7 @@ package io.entrain.input;
 import io.entrain.config.ConfigException;
 
 /**
- * Targets from firing rates: the mean input at which Ricciardi's formula gives the rate, minus the constant external input if requested.
+ * Targets from firing rates: the mean input at which the neuron fires at the rate, minus the constant external input if requested.
  * The learning rule compares the target with the synaptic current alone.
  *
  * @param rates rates in Hz, NaN for neurons without target
@@ -11,7 +11,7 @@ import io.entrain.config.ConfigException;
  * @param subtracted value to subtract from the mean input of each neuron
  * @param origin files that contain the rates, for messages
  */
-public record RateTargets(TargetCurrents rates, RicciardiTransfer[] transfers, double[] subtracted, String origin)
+public record RateTargets(TargetCurrents rates, TransferFunction[] transfers, double[] subtracted, String origin)
     implements TargetCurrents {
   @Override
   public void draw(int task, int neuron, double[] rows) {

@@ -20,10 +20,7 @@ import org.hipparchus.analysis.solvers.BracketingNthOrderBrentSolver;
  *
  * <p>Immutable; safe for several threads. Inputs (mu, sigma, VT, Vr) are in the unit of the threshold.
  */
-public final class RicciardiTransfer {
-  /** Replaces a rate of exactly zero, which has no finite mean input, Hz. */
-  public static final double ZERO_RATE_FLOOR_HZ = 0.1;
-
+public final class RicciardiTransfer implements TransferFunction {
   /** Highest permitted rate, Hz. No neuron fires faster, and far above this rate the inverse is inaccurate. */
   public static final double HIGHEST_RATE_HZ = 1e6;
 
@@ -143,6 +140,7 @@ public final class RicciardiTransfer {
   }
 
   /** Returns the firing rate, Hz, at mean input {@code mu}. Infinite where VT = Vr and there is no refractory period. */
+  @Override
   public double rate(double mu) {
     double free = freeRate(mu);
     return refractorySeconds == 0 ? free : 1 / (refractorySeconds + 1 / free);
@@ -163,6 +161,7 @@ public final class RicciardiTransfer {
    * @throws ConfigException if the rate is negative, above {@link #HIGHEST_RATE_HZ} or NaN, if the refractory period does not permit it, or
    *     if no mean input gives it
    */
+  @Override
   public double meanInput(double rateHz) {
     if (!(rateHz >= 0 && rateHz <= HIGHEST_RATE_HZ)) {
       throw new ConfigException("rate = " + rateHz + " Hz: must be a number from 0 to " + HIGHEST_RATE_HZ);
@@ -183,6 +182,7 @@ public final class RicciardiTransfer {
   /**
    * As {@link #meanInput}, to about 1e-6. It is several times as fast if the result is near a guess, from which it takes secant steps.
    */
+  @Override
   public double meanInputNear(double rateHz, double guess) {
     double logTarget = StrictMath.log(rateHz / (1 - rateHz * refractorySeconds));
     double input = guess;
@@ -198,6 +198,16 @@ public final class RicciardiTransfer {
       }
     }
     return meanInput(rateHz);
+  }
+
+  @Override
+  public double unit() {
+    return 1;
+  }
+
+  @Override
+  public double rateAboveRest(double units) {
+    return rate(units);
   }
 
   /** Solves {@code logRate(mu) = logTarget} on the side of the threshold to which {@code step} points. */

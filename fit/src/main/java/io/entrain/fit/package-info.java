@@ -15,7 +15,7 @@
  * choose a {@link io.entrain.fit.calibration.CandidateNetwork}.
  * <li><b>Recurrent weights.</b> {@link io.entrain.fit.coupling.CouplingWeights} converts the couplings to weights and limits their loop
  * gain. {@link io.entrain.fit.network.CouplingStart} adds the penalty that keeps them.
- * <li><b>Targets.</b> {@link io.entrain.training.experiment.TargetPlan} converts the rates to currents, by Ricciardi's formula. The result
+ * <li><b>Targets.</b> {@link io.entrain.training.experiment.TargetPlan} converts the rates to currents, by transfer functions. The result
  * is the {@link io.entrain.fit.calibration.Draft}.
  * <li><b>Stimulations.</b> {@link io.entrain.fit.calibration.StimulationWeights} corrects the weights from stimulated neurons, so that they
  * have their recorded effects.

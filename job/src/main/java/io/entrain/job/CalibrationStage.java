@@ -23,6 +23,7 @@ import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.input.TransferFunction;
 import io.entrain.job.task.CalibrationTasks;
 import io.entrain.recordings.CellTypes;
 import io.entrain.recordings.ConvertedRecording;
@@ -40,7 +41,7 @@ import io.entrain.training.experiment.ExperimentCopy;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentIdentity;
 import io.entrain.training.experiment.NeuronAttributes;
-import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.SharedInitialisation;
 import io.entrain.training.initialisation.TargetDivision;
@@ -206,8 +207,8 @@ public final class CalibrationStage {
 
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
-    double[] sigmas = TargetPlan.measuredSigmas(draft.config(), storedDraft.directory().files().readInitial());
-    SharedSteps shared = sharedSteps(Draft.of(draft, sigmas, afterMs), design, variability);
+    TransferFunction[] cells = TransferFunctions.stored(storedDraft.directory().files());
+    SharedSteps shared = sharedSteps(Draft.of(draft, cells, afterMs), design, variability);
     return FitMethod.of(draft.config()).calibration(shared, NeuronAttributes.read(draft(), draft.model().neurons()), overrides);
   }
 

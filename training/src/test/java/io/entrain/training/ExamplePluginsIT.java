@@ -10,15 +10,12 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginCellConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.recordings.TargetSource;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.TargetPlan;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.plugin.PluginLoader;
-import io.entrain.training.targets.TargetSources;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -102,15 +99,6 @@ class ExamplePluginsIT {
   @Test
   void shouldShowTheStimulusInTheDocumentationAsItIs() throws IOException {
     assertThat(Files.readString(Path.of("../docs/how-to/plugins.md"))).contains(Files.readString(EXAMPLES.resolve("PulseStimulus.java")));
-  }
-
-  @Test
-  void shouldRefuseRecordedRatesForACellModelWithoutAFormula() {
-    ExperimentConfig config = ConfigLoader.parse("seed = 1, cell_model = ExponentialCells.java", EXAMPLES).experiment();
-    TargetSource rates = TargetSources.of(new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true), Path.of("rates.h5"));
-    assertThatThrownBy(() -> TargetPlan.read(config, rates))
-        .isInstanceOf(ConfigException.class)
-        .hasMessageContaining("ExponentialCells.java: recorded rates cannot be converted to currents");
   }
 
   /** Times of the first spikes of one published GLIF5 neuron with constant input, as the plugin simulates it. */

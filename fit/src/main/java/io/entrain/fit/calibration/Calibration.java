@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Corrects targets for what a network makes of them. A network misses the recorded rates in a systematic way: penalties blunt sharp
- * responses, and fluctuating currents make neurons fire more than Ricciardi's formula says. So the network is tried in a pilot run, and
+ * responses, and fluctuating currents make neurons fire more than their transfer function says. So the network is tried in a pilot run, and
  * gets a {@link TargetCorrection}. This is repeated while the error is large and falls. Networks with static synapses keep their targets,
  * unless a recording is embedded in them; then there are two rounds.
  *

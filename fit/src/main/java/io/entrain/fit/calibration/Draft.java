@@ -1,24 +1,18 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.fit.data.RateTable;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.training.experiment.Experiment;
-import io.entrain.training.experiment.TargetPlan;
 
 /**
- * A network before its calibration, whose targets come from Ricciardi's formula, and the rates that these targets stand for.
+ * A network before its calibration, whose targets come from transfer functions, and the rates that these targets stand for.
  *
  * @param cells the transfer function of each neuron
  * @param rates the rates to be learned; 0 where a neuron has no target
  * @param afterMs the time of these rates after the centres of their bins
  */
-public record Draft(Experiment network, RicciardiTransfer[] cells, RateTable rates, double afterMs) {
-  /** {@code sigmas}: the strengths of the noise with which the formula has given the targets. */
-  public static Draft of(Experiment network, double[] sigmas, double afterMs) {
-    return of(network, TargetPlan.transfers(network.config(), sigmas), afterMs);
-  }
-
-  static Draft of(Experiment network, RicciardiTransfer[] cells, double afterMs) {
+public record Draft(Experiment network, TransferFunction[] cells, RateTable rates, double afterMs) {
+  public static Draft of(Experiment network, TransferFunction[] cells, double afterMs) {
     double[] external = network.model().constants().synapses().externalInput();
     RateTable rates = RateTable.of(network.tasks().size(), network.config().time().targetRows(), cells.length, (condition, bin, neuron) -> {
       double target = network.tasks().get(condition).targets().get(bin, neuron);

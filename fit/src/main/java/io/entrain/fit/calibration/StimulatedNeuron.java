@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import java.util.Arrays;
 import java.util.List;
 
@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param responses one for each stimulation
  */
-record StimulatedNeuron(RicciardiTransfer cell, List<Response> responses) {
+record StimulatedNeuron(TransferFunction cell, List<Response> responses) {
   /** The standard deviation of the prior of a coefficient, which is the shot noise that its weights add, in units of the threshold. */
   private static final double PRIOR_DEVIATION = 0.15;
 
@@ -38,12 +38,13 @@ record StimulatedNeuron(RicciardiTransfer cell, List<Response> responses) {
   /** Adds the derivatives of the result by the coefficients to {@code gradient}. */
   private double rateHz(Response response, double[] coefficients, double[] gradient) {
     double meanHz = 0;
+    double range = SLOPE_RANGE * cell.unit();
     for (int i = 0; i < response.inputs.length; i++) {
       double weight = response.stimulation.samples().get(i).seconds() / response.stimulation.seconds();
       double input = response.inputs[i] + Vectors.dot(response.currents[i], coefficients);
       double rateHz = cell.rate(input);
       meanHz += weight * rateHz;
-      Vectors.addScaled(gradient, response.currents[i], weight * (cell.rate(input + SLOPE_RANGE) - rateHz) / SLOPE_RANGE);
+      Vectors.addScaled(gradient, response.currents[i], weight * (cell.rate(input + range) - rateHz) / range);
     }
     return meanHz;
   }
@@ -55,7 +56,7 @@ record StimulatedNeuron(RicciardiTransfer cell, List<Response> responses) {
     for (int iteration = 0; iteration < MAX_ITERATIONS && largest > TOLERANCE; iteration++) {
       double[] step = step(coefficients, roots);
       largest = responses.stream().flatMap(response -> Arrays.stream(response.currents))
-          .mapToDouble(currents -> Math.abs(Vectors.dot(currents, step))).max().orElse(0);
+          .mapToDouble(currents -> Math.abs(Vectors.dot(currents, step))).max().orElse(0) / cell.unit();
       Vectors.addScaled(coefficients, step, Math.min(1, MAX_STEP / largest));
     }
     return coefficients;
@@ -73,7 +74,8 @@ record StimulatedNeuron(RicciardiTransfer cell, List<Response> responses) {
       targets[i] = (roots[i] - root) / error + Vectors.dot(jacobian[i], coefficients);
     }
     double[] penalties = new double[count];
-    Arrays.fill(penalties, 1 / (PRIOR_DEVIATION * PRIOR_DEVIATION));
+    double deviation = PRIOR_DEVIATION * cell.unit();
+    Arrays.fill(penalties, 1 / (deviation * deviation));
     double[] step = new RidgeRegression(jacobian, penalties).weights(targets);
     Vectors.addScaled(step, coefficients, -1);
     return step;

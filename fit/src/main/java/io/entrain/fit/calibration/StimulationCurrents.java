@@ -1,7 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.engine.linalg.Roots;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.recordings.CellTypes;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.DoseResponse;
@@ -47,7 +47,7 @@ public final class StimulationCurrents {
   private static final double MAX_INCREASE = 9;
 
   /** Lower rates count as this one, Hz. */
-  private static final double MIN_RATE_HZ = RicciardiTransfer.ZERO_RATE_FLOOR_HZ;
+  private static final double MIN_RATE_HZ = TransferFunction.ZERO_RATE_FLOOR_HZ;
 
   /** The search for a current, in units of the threshold. The result is rounded, so that users can type it. */
   private static final double STEPS_PER_THRESHOLD = 1000;
@@ -108,7 +108,7 @@ public final class StimulationCurrents {
     return Draft.of(targets.applyTo(changed), draft.cells(), draft.afterMs());
   }
 
-  /** The currents by the names of their stimulations, in units of the threshold. */
+  /** The currents by the names of their stimulations. */
   private Map<String, Double> currents() {
     Map<String, Double> currents = new HashMap<>();
     for (Light light : lights) {
@@ -153,12 +153,12 @@ public final class StimulationCurrents {
     return meanHz(light, Stimulation::task, neurons) / meanHz(light, Stimulation::undisturbed, neurons) - 1;
   }
 
-  /** The size of the change of the input that a cell needs to follow the mean rate of the neighbours. */
+  /** The size of the change of the input that a cell needs to follow the mean rate of the neighbours, in units of the threshold. */
   private double inputOfNeighbours(Light light) {
     int[] neighbours = light.circuit.neighbours();
-    RicciardiTransfer cell = draft.cells()[neighbours[0]];
-    return Math.abs(
-        cell.meanInput(meanHz(light, Stimulation::task, neighbours)) - cell.meanInput(meanHz(light, Stimulation::undisturbed, neighbours)));
+    TransferFunction cell = draft.cells()[neighbours[0]];
+    double undisturbed = cell.meanInput(meanHz(light, Stimulation::undisturbed, neighbours));
+    return Math.abs(cell.meanInput(meanHz(light, Stimulation::task, neighbours)) - undisturbed) / cell.unit();
   }
 
   /** The mean rate of some neurons at the time of a stimulation, in its tasks or in their controls. */
@@ -181,9 +181,11 @@ public final class StimulationCurrents {
     double[] inputs = new double[stimulated.length];
     Arrays.setAll(inputs, i -> draft.cells()[stimulated[i]].meanInput(meanHz(light, Stimulation::undisturbed, new int[] {stimulated[i]})));
     double wantedHz = (1 + change) * totalHz(stimulated, i -> inputs[i]);
-    double current =
-        Roots.ofIncreasing(added -> totalHz(stimulated, i -> inputs[i] + added) - wantedHz, -MAX_CURRENT, MAX_CURRENT, TOLERANCE);
-    return Math.rint(STEPS_PER_THRESHOLD * current) / STEPS_PER_THRESHOLD;
+    double unit = draft.cells()[stimulated[0]].unit();
+    double units =
+        Roots.ofIncreasing(added -> totalHz(stimulated, i -> inputs[i] + added * unit) - wantedHz, -MAX_CURRENT, MAX_CURRENT, TOLERANCE);
+    double steps = STEPS_PER_THRESHOLD / StrictMath.pow(10, Math.rint(StrictMath.log10(unit)));
+    return Math.rint(steps * units * unit) / steps;
   }
 
   private double totalHz(int[] neurons, IntToDoubleFunction input) {

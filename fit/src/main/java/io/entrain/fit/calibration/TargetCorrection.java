@@ -3,7 +3,7 @@ package io.entrain.fit.calibration;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.data.RateTable;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.Stimulation;
 import io.entrain.training.experiment.Experiment;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  *
  * <pre>change = s (I(wanted rate) - I(simulated rate))</pre>
  *
- * <p>I is the inverse of Ricciardi's transfer function, and s the step size. The error of the mean rate is removed in full.
+ * <p>I is the inverse of the transfer function, and s the step size. The error of the mean rate is removed in full.
  */
 final class TargetCorrection {
   private static final double STEP_SIZE = 0.5;
@@ -27,13 +27,17 @@ final class TargetCorrection {
   /** Differences between lower rates do not count. */
   private static final double MIN_RATE_HZ = 0.5;
 
-  /** In units of the threshold, {@code [condition][bin][neuron]}. */
+  /** {@code [condition][bin][neuron]} */
   private final float[][][] changes;
+
+  /** The largest change for each neuron. */
+  private final double[] limits;
 
   private TargetCorrection(Draft draft, RateTable excess) {
     RateTable wanted = draft.rates();
     double[] minInputs = new double[wanted.neurons()];
     Arrays.setAll(minInputs, neuron -> draft.cells()[neuron].meanInput(MIN_RATE_HZ));
+    limits = Vectors.of(wanted.neurons(), neuron -> MAX_CHANGE * draft.cells()[neuron].unit());
     changes = new float[wanted.conditions()][wanted.bins()][wanted.neurons()];
     Parallel.forEach(wanted.bins(), bin -> {
       for (int condition = 0; condition < wanted.conditions(); condition++) {
@@ -41,16 +45,17 @@ final class TargetCorrection {
           float wantedHz = wanted.hz(condition, bin, neuron);
           float simulatedHz = wantedHz + excess.hz(condition, bin, neuron);
           double needed = wantedHz > MIN_RATE_HZ ? draft.neededInput(condition, bin, neuron) : minInputs[neuron];
-          double reached = simulatedHz <= MIN_RATE_HZ ? minInputs[neuron] : inputFor(simulatedHz, draft.cells()[neuron], needed);
-          changes[condition][bin][neuron] = (float) Math.clamp(STEP_SIZE * (needed - reached), -MAX_CHANGE, MAX_CHANGE);
+          double reached = simulatedHz <= MIN_RATE_HZ ? minInputs[neuron] : inputFor(simulatedHz, draft, neuron, needed);
+          changes[condition][bin][neuron] = (float) Math.clamp(STEP_SIZE * (needed - reached), -limits[neuron], limits[neuron]);
         }
       }
     });
   }
 
   /** The rate is limited, because an enlarged excess can exceed the highest rate that a neuron can have. */
-  private static double inputFor(double rateHz, RicciardiTransfer cell, double needed) {
-    return cell.meanInputNear(Math.min(rateHz, cell.rate(needed + MAX_CHANGE / STEP_SIZE)), needed);
+  private double inputFor(double rateHz, Draft draft, int neuron, double needed) {
+    TransferFunction cell = draft.cells()[neuron];
+    return cell.meanInputNear(Math.min(rateHz, cell.rate(needed + limits[neuron] / STEP_SIZE)), needed);
   }
 
   /** The correction after a pilot run that was trained. {@code ofEffects}: whether the effects of stimulations are corrected, too. */
@@ -118,7 +123,7 @@ final class TargetCorrection {
       double[][] current = passedOn.onto(neuron, plastic);
       for (int condition = 0; condition < current.length; condition++) {
         for (int bin = 0; bin < excess.bins(); bin++) {
-          double change = Math.clamp(STEP_SIZE * current[condition][bin], -MAX_CHANGE / 2, MAX_CHANGE / 2);
+          double change = Math.clamp(STEP_SIZE * current[condition][bin], -correction.limits[neuron] / 2, correction.limits[neuron] / 2);
           correction.changes[condition][bin][neuron] += (float) change;
         }
       }

@@ -3,7 +3,7 @@ package io.entrain.fit.coupling;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -48,7 +48,7 @@ public final class CouplingWeights {
    * @param transfers rate of each cell of the network against its current
    * @param warnings receives a sentence if loops are weakened
    */
-  public static SparseMatrix of(Couplings couplings, RicciardiTransfer[] transfers, MaxLoopGain maxLoopGain, Consumer<String> warnings) {
+  public static SparseMatrix of(Couplings couplings, TransferFunction[] transfers, MaxLoopGain maxLoopGain, Consumer<String> warnings) {
     int neurons = transfers.length;
     int[][] sources = couplings.incoming().columns();
     double[][] weights = new double[neurons][];
@@ -84,10 +84,11 @@ public final class CouplingWeights {
     return new SparseMatrix(sources, weights);
   }
 
-  /** The slope of the rate (1/ms) of a cell against its current (in units of the threshold). */
-  private static double slope(double rateHz, RicciardiTransfer transfer) {
-    double highestHz = Math.min(MAX_RATE_HZ, transfer.rate(MAX_CURRENT));
+  /** The slope of the rate (1/ms) of a cell against its current. */
+  private static double slope(double rateHz, TransferFunction transfer) {
+    double highestHz = Math.min(MAX_RATE_HZ, transfer.rateAboveRest(MAX_CURRENT));
     double current = transfer.meanInput(Math.min(rateHz, highestHz));
-    return (transfer.rate(current + RANGE) - transfer.rate(current - RANGE)) / (2 * RANGE) / 1000;
+    double range = RANGE * transfer.unit();
+    return (transfer.rate(current + range) - transfer.rate(current - range)) / (2 * range) / 1000;
   }
 }

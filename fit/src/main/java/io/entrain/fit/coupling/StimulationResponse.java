@@ -3,7 +3,7 @@ package io.entrain.fit.coupling;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.perturbation.Estimate;
 import io.entrain.recordings.Stimulation;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ public final class StimulationResponse {
   /** The same as a fraction of their undisturbed rate at that time. */
   Estimate relativeChange(int[] neurons) {
     double totalHz = Arrays.stream(neurons).mapToDouble(neuron -> 1000 * baselineSums[neuron] / trials.size()).sum();
-    double rateHz = Math.max(RicciardiTransfer.ZERO_RATE_FLOOR_HZ, totalHz / Math.max(1, neurons.length));
+    double rateHz = Math.max(TransferFunction.ZERO_RATE_FLOOR_HZ, totalHz / Math.max(1, neurons.length));
     Estimate changeHz = changeHz(neurons);
     return new Estimate(changeHz.mean() / rateHz, changeHz.error() / rateHz);
   }

@@ -1,9 +1,7 @@
 package io.entrain.fit.network;
 
-import io.entrain.config.CellConfig;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.LifConfig;
 import io.entrain.config.NeuronValues;
 import io.entrain.config.PluginConfig;
 import io.entrain.engine.learning.ChangePenalty;
@@ -12,13 +10,13 @@ import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.fit.coupling.CouplingWeights;
 import io.entrain.fit.coupling.Couplings;
 import io.entrain.fit.design.FitDesign;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.SharedPlasticWiring;
 import io.entrain.recordings.SessionNotes;
 import io.entrain.recordings.SessionPart;
-import io.entrain.training.experiment.ConstantsFactory;
-import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.initialisation.InitialCouplings;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -57,10 +55,8 @@ public final class CouplingStart {
    * @param simultaneous the number of neurons in the largest session
    */
   public static OptionalDouble tauMs(ExperimentConfig config, int simultaneous) {
-    CellConfig cell = config.dynamics().cell();
     boolean possible =
         hasAllInputs(config, simultaneous) && config.dynamics().synapses().k() == 0
-            && cell instanceof LifConfig
             && config.numerics().covariance() instanceof CovarianceConfig.Stored
             && !config.dynamics().learning().bounds().exist();
     return possible && config.dynamics().synapses().tauPlasMs() instanceof NeuronValues.Uniform(double tauMs)
@@ -88,13 +84,15 @@ public final class CouplingStart {
   public static InitialCouplings of(
       SessionCouplings couplings, ExperimentConfig config, FitDesign design, int tasks, List<BitSet> groups, BitSet stimulated,
       Consumer<String> warnings) {
-    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    BitSet excitatory = excitatory(couplings, config.population().excitatory());
+    TransferFunction[] transfers =
+        TransferFunctions.withWhiteNoise(config.with(config.population().with(excitatory)), PluginLoader.ofAnySource());
     List<Block> blocks = SessionPart.map(couplings.parts(), part -> {
       int[] neurons = part.session().neurons();
       UnaryOperator<BitSet> inSession = group -> BitSets.of(IntStream.range(0, neurons.length).filter(i -> group.get(neurons[i])));
       List<BitSet> held = groups.stream().map(inSession).filter(group -> !group.isEmpty()).toList();
       BitSet sources = inSession.apply(stimulated);
-      RicciardiTransfer[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(RicciardiTransfer[]::new);
+      TransferFunction[] own = Arrays.stream(neurons).mapToObj(neuron -> transfers[neuron]).toArray(TransferFunction[]::new);
       return part.couplings().isPresent()
           ? block(part, own, config, design, tasks, held, sources)
           : uncoupled(neurons.length, design, sources);
@@ -113,7 +111,7 @@ public final class CouplingStart {
     List<BitSet> inputs =
         Arrays.stream(weights.columns()).map(row -> shared.computeIfAbsent(IntBuffer.wrap(row), _ -> BitSets.of(Arrays.stream(row))))
             .toList();
-    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory(couplings, config.population().excitatory()), inputs);
+    return new InitialCouplings(weights, new ChangePenalty(penalty), excitatory, inputs);
   }
 
   /** Weights of 0 between all neurons, with a penalty that keeps whatever the calibration adds to them. */
@@ -140,7 +138,7 @@ public final class CouplingStart {
   }
 
   private static Block block(
-      SessionCouplings.Part session, RicciardiTransfer[] transfers, ExperimentConfig config, FitDesign design, int tasks,
+      SessionCouplings.Part session, TransferFunction[] transfers, ExperimentConfig config, FitDesign design, int tasks,
       List<BitSet> groups, BitSet stimulated) {
     Couplings couplings = session.couplings().orElseThrow();
     List<String> warnings = new ArrayList<>();

@@ -7,9 +7,9 @@ import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.rates.RatesToLearn;
-import io.entrain.input.RicciardiTransfer;
-import io.entrain.training.experiment.ConstantsFactory;
-import io.entrain.training.experiment.TargetPlan;
+import io.entrain.input.TransferFunction;
+import io.entrain.training.experiment.TransferFunctions;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -90,7 +90,7 @@ public final class RecurrentParameters {
   public static double externalInput(RatesToLearn rates, ExperimentConfig config) {
     RateTable table = rates.table();
     int neurons = rates.neurons();
-    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    TransferFunction[] transfers = TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource());
     double highest = 1000 / (config.dynamics().cell().lif().refracMs() + config.time().dtMs()) / 2;
     double sum = 0;
     for (int neuron = 0; neuron < neurons; neuron++) {
@@ -100,7 +100,7 @@ public final class RecurrentParameters {
           rate += table.hz(condition, bin, neuron) / table.conditions() / table.bins();
         }
       }
-      sum += transfers[neuron].meanInput(Math.clamp(rate, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, highest));
+      sum += transfers[neuron].meanInput(Math.clamp(rate, TransferFunction.ZERO_RATE_FLOOR_HZ, highest));
     }
     return sum / neurons;
   }

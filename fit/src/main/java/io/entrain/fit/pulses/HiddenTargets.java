@@ -6,7 +6,7 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.data.RateTable;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.random.RandomStream;
 import io.entrain.recordings.Stimulation;
 import io.entrain.training.metrics.RecordedUnits;
@@ -94,16 +94,16 @@ final class HiddenTargets {
     double mixtureScale = variance > 0 ? Math.sqrt((1 - timing.noiseFraction()) / variance) : 0;
     double[][] noise = timing.noise(neuron, area.selectivities());
     double noiseScale = Math.sqrt(timing.noiseFraction());
-    double[][] input =
-        table((condition, bin) -> design.amplitude() * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
-    RicciardiTransfer cell = draft.cells()[neuron];
+    TransferFunction cell = draft.cells()[neuron];
+    double amplitude = design.amplitude() * cell.unit();
+    double[][] input = table((condition, bin) -> amplitude * (mixtureScale * mixture[condition][bin] + noiseScale * noise[condition][bin]));
     setMeanRate(input, cell);
     for (Stimulation stimulation : stimulations) {
       if (stimulation.stimulates(neuron)) {
         double[] stimulated = input[stimulation.task()];
         for (int bin = stimulation.firstRow(draft.binMs(), bins); bin < stimulation.endRow(draft.binMs(), bins); bin++) {
           double rateHz = area.gains()[stimulation.task()][bin] * cell.rate(stimulated[bin]);
-          stimulated[bin] = cell.meanInput(Math.clamp(rateHz, RicciardiTransfer.ZERO_RATE_FLOOR_HZ, cell.rate(MAX_CURRENT)));
+          stimulated[bin] = cell.meanInput(Math.clamp(rateHz, TransferFunction.ZERO_RATE_FLOOR_HZ, cell.rateAboveRest(MAX_CURRENT)));
         }
       }
     }
@@ -111,7 +111,7 @@ final class HiddenTargets {
   }
 
   /** Finds the offset of an input by fixed-point iteration. */
-  private void setMeanRate(double[][] input, RicciardiTransfer cell) {
+  private void setMeanRate(double[][] input, TransferFunction cell) {
     shift(input, -Vectors.mean(ofControls(input)));
     for (int iteration = 0; iteration < OFFSET_ITERATIONS; iteration++) {
       DoubleSummaryStatistics ratesHz = new DoubleSummaryStatistics();

@@ -9,7 +9,7 @@ import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.RidgeRegression;
 import io.entrain.fit.calibration.TargetFormula;
 import io.entrain.fit.data.RateTable;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.Stimulation;
@@ -178,7 +178,7 @@ public final class PulseStart {
 
   /** The mean spike trace at the end of each bin, 1/ms. The current rises from 0 before the first bin, and is linear between bins. */
   private double[][] meanTrace(int neuron) {
-    RicciardiTransfer cell = draft.cells()[neuron];
+    TransferFunction cell = draft.cells()[neuron];
     double external = draft.externalInput(neuron);
     double[][] traces = new double[draft.rates().conditions()][bins];
     for (int condition = 0; condition < traces.length; condition++) {
@@ -195,7 +195,7 @@ public final class PulseStart {
   }
 
   /** Integrates tau dr/dt = -r + rate(input) while the input changes linearly. */
-  private double filter(double initialTrace, double fromInput, double toInput, double durationMs, RicciardiTransfer cell) {
+  private double filter(double initialTrace, double fromInput, double toInput, double durationMs, TransferFunction cell) {
     double decay = StrictMath.exp(-durationMs / SUBSTEPS / tauMs);
     double trace = initialTrace;
     for (int step = 0; step < SUBSTEPS; step++) {

@@ -1,7 +1,7 @@
 package io.entrain.fit.variability;
 
 import io.entrain.engine.linalg.Roots;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 /**
  * The transfer function of a cell, averaged over trials whose input is normally distributed.
  *
- * @param deviation the standard deviation of the input, in units of the threshold
+ * @param deviation the standard deviation of the input
  */
-record AveragedTransfer(RicciardiTransfer cell, double deviation) {
+record AveragedTransfer(TransferFunction cell, double deviation) {
   /** With larger currents, a cell would be silent in many trials and burst in a few. */
   private static final double MAX_DEVIATION = 0.6;
 
@@ -30,37 +30,39 @@ record AveragedTransfer(RicciardiTransfer cell, double deviation) {
   private static final double GRID = 0.1;
 
   /** The transfer function with which the rate at an input keeps its mean and has this variance, Hz², as far as that is permitted. */
-  static AveragedTransfer withVariance(RicciardiTransfer cell, double input, double variance) {
+  static AveragedTransfer withVariance(TransferFunction cell, double input, double variance) {
     double meanHz = cell.rate(input);
     return new AveragedTransfer(cell, variance <= 0 ? 0 : Roots.ofIncreasing(deviation -> {
       AveragedTransfer tried = new AveragedTransfer(cell, deviation);
       return Math.sqrt(tried.average(input + tried.shift(input), hz -> (hz - meanHz) * (hz - meanHz))) - Math.sqrt(variance);
-    }, 0, MAX_DEVIATION, TOLERANCE));
+    }, 0, MAX_DEVIATION * cell.unit(), TOLERANCE * cell.unit()));
   }
 
   /** The slope of the mean rate, Hz for each unit of current, where it equals the rate of the cell at this input. */
   double slope(double input) {
     double shifted = input + shift(input);
-    return (average(shifted + SLOPE_RANGE, hz -> hz) - average(shifted - SLOPE_RANGE, hz -> hz)) / (2 * SLOPE_RANGE);
+    double range = SLOPE_RANGE * cell.unit();
+    return (average(shifted + range, hz -> hz) - average(shifted - range, hz -> hz)) / (2 * range);
   }
 
   /** The mean inputs that give the same mean rates as these inputs give without variation. NaN stays. */
   double[] compensated(double[] inputs) {
+    double grid = GRID * cell.unit();
     Map<Double, Double> shifts = new HashMap<>();
     return Arrays.stream(inputs).map(input -> {
       if (Double.isNaN(input)) {
         return input;
       }
-      double point = Math.floor(input / GRID);
-      double below = shifts.computeIfAbsent(point, at -> shift(at * GRID));
-      double above = shifts.computeIfAbsent(point + 1, at -> shift(at * GRID));
-      return input + below + (above - below) * (input / GRID - point);
+      double point = Math.floor(input / grid);
+      double below = shifts.computeIfAbsent(point, at -> shift(at * grid));
+      double above = shifts.computeIfAbsent(point + 1, at -> shift(at * grid));
+      return input + below + (above - below) * (input / grid - point);
     }).toArray();
   }
 
   private double shift(double input) {
     double wantedHz = cell.rate(input);
-    return Roots.ofIncreasing(shift -> average(input + shift, hz -> hz) - wantedHz, -REACH * deviation, deviation, TOLERANCE);
+    return Roots.ofIncreasing(shift -> average(input + shift, hz -> hz) - wantedHz, -REACH * deviation, deviation, TOLERANCE * cell.unit());
   }
 
   private double average(double meanInput, DoubleUnaryOperator ofRate) {

@@ -4,7 +4,7 @@ import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -35,7 +35,7 @@ public final class VariabilityFit {
   private static final double MAX_INPUT = 10;
 
   private final RecordedVariability recorded;
-  private final RicciardiTransfer[] cells;
+  private final TransferFunction[] cells;
   /** The mean current of each synapse within a session, for each Hz of its source. Only those that are not 0 are stored. */
   private final SparseMatrix couplings;
 
@@ -58,13 +58,14 @@ public final class VariabilityFit {
    * @param synapses the plastic synapses with their initial weights
    * @param retained the fraction of these weights that is left after training
    */
-  public VariabilityFit(RecordedVariability recorded, RicciardiTransfer[] cells, SynapseTable synapses, double retained) {
+  public VariabilityFit(RecordedVariability recorded, TransferFunction[] cells, SynapseTable synapses, double retained) {
     this.recorded = recorded;
     this.cells = Arrays.copyOf(cells, recorded.neurons());
     couplings = couplings(synapses, retained, recorded.sessions());
     hzPerCount = 1000 / recorded.windowMs() / Math.sqrt(recorded.timeCourse().varianceInWindow(recorded.windowMs()));
     inputs = Vectors.of(
-        recorded.neurons(), i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rate(MAX_INPUT))));
+        recorded.neurons(),
+        i -> cells[i].meanInput(Math.min(1000 * recorded.means()[i] / recorded.windowMs(), cells[i].rateAboveRest(MAX_INPUT))));
     double[] own = Vectors.of(recorded.neurons(), i -> Math.max(0, recorded.variances()[i] - squares(recorded.loadings()[i])));
     strengths = missingStrengths(own);
     variances = Vectors.of(recorded.neurons(), i -> squares(loadings(i)) + Math.max(0, own[i] - INTRINSIC_FANO * recorded.means()[i]));

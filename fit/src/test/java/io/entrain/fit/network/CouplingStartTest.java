@@ -14,11 +14,11 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.recordings.SessionPart;
-import io.entrain.training.experiment.ConstantsFactory;
-import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.initialisation.InitialCouplings;
+import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -77,14 +77,14 @@ class CouplingStartTest {
     double end = start.weights()[0][1] * penalty / (penalty + updates);
     SparseMatrix weights =
         CouplingWeights
-            .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {});
+            .of(COUPLINGS, TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource()), DESIGN.start().maxLoopGain(), _ -> {});
     assertThat(end).isCloseTo(weights.get(0, 1), within(1e-12)).isPositive();
   }
 
   @Test
   void shouldBeginAtTheCouplingsIfInputsAreTiled() {
     ExperimentConfig config = config(ALL_INPUTS);
-    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    TransferFunction[] transfers = TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource());
     assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), new BitSet(), _ -> {}).weights()[0])
         .containsExactly(CouplingWeights.of(COUPLINGS, transfers, DESIGN.start().maxLoopGain(), _ -> {}).row(0));
   }
@@ -133,7 +133,7 @@ class CouplingStartTest {
         CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(BitSet.valueOf(new long[] {0b0110})), new BitSet(), _ -> {});
     double[] estimated =
         CouplingWeights
-            .of(COUPLINGS, TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config)), DESIGN.start().maxLoopGain(), _ -> {})
+            .of(COUPLINGS, TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource()), DESIGN.start().maxLoopGain(), _ -> {})
             .row(0);
     assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(50 * 300 * 0.01 * 0.01, within(1e-9));

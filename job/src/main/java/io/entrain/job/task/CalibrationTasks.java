@@ -13,6 +13,7 @@ import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.SessionNotes;
@@ -23,7 +24,7 @@ import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.Subnetworks;
-import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,12 +57,12 @@ public record CalibrationTasks(
   public record Result(Subnetworks.Changes changes, List<Map<String, Object>> decisions, Map<CouplingOutcome, String> outcomes) {}
 
   /** What the draft has for all neurons. */
-  private record Neurons(AttributeTable attributes, double[] sigmas) {
+  private record Neurons(AttributeTable attributes, TransferFunction[] cells) {
     static Neurons of(ExperimentDirectory draft) {
       ExperimentConfig config = draft.loaded().experiment();
       return new Neurons(
           NeuronAttributes.read(draft.path(), RecordedUnits.of(config).allNeurons()),
-          TargetPlan.measuredSigmas(config, draft.files().readInitial()));
+          TransferFunctions.stored(draft.files()));
     }
   }
 
@@ -102,7 +103,7 @@ public record CalibrationTasks(
   }
 
   private Calibration calibration(Experiment network, NeuronRange range, Neurons all) {
-    Draft own = Draft.of(network, Arrays.copyOfRange(all.sigmas, range.from(), range.to()), afterMs);
+    Draft own = Draft.of(network, Arrays.copyOfRange(all.cells, range.from(), range.to()), afterMs);
     SharedSteps steps = new SharedSteps(own, design, variability.map(recorded -> recorded.select(range)), Optional.empty());
     return FitMethod.of(network.config())
         .calibration(steps, all.attributes.select(IntStream.range(range.from(), range.to()).toArray()), overrides);

@@ -26,7 +26,9 @@ import io.entrain.input.RateTargets;
 import io.entrain.input.RecordedCurrents;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.RicciardiTransfer.Parameters;
+import io.entrain.input.SimulatedTransfer;
 import io.entrain.input.TargetCurrents;
+import io.entrain.input.TransferFunction;
 import io.entrain.training.checkpoint.VisibilityTimeout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,6 +37,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Converts subtasks and their results to CBOR and back, with all bits. Only the release that has written these bytes reads them. */
 final class TaskCodec {
@@ -43,7 +46,7 @@ final class TaskCodec {
       .addModule(converting(Path.class, String.class, Path::toString, Path::of, "paths"))
       .addModule(converting(BitSet.class, long[].class, BitSet::toLongArray, BitSet::valueOf, "sets"))
       .addModule(converting(SparseMatrix.class, Rows.class, Rows::of, Rows::toMatrix, "matrices"))
-      .addModule(converting(RicciardiTransfer.class, Parameters.class, RicciardiTransfer::parameters, Parameters::toTransfer, "transfers"))
+      .addModule(converting(TransferFunction.class, Transfer.class, Transfer::of, Transfer::toFunction, "transfers"))
       .addMixIn(Subtasks.class, Named.class).addMixIn(SessionEstimator.class, Named.class).addMixIn(CouplingEstimate.class, Named.class)
       .addMixIn(RealArray.class, Named.class).addMixIn(TargetCurrents.class, Named.class)
       .registerSubtypes(
@@ -59,6 +62,20 @@ final class TaskCodec {
   /** Marks an interface whose implementations are told apart by their names. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
   private interface Named {}
+
+  /** A transfer function: the parameters of the formula, or else the points of a simulation. */
+  private record Transfer(@Nullable Parameters formula, double[] inputs, double[] ratesHz, double deadTimeMs) {
+    static Transfer of(TransferFunction function) {
+      return switch (function) {
+        case RicciardiTransfer formula -> new Transfer(formula.parameters(), new double[0], new double[0], 0);
+        case SimulatedTransfer curve -> new Transfer(null, curve.inputs(), curve.ratesHz(), curve.deadTimeMs());
+      };
+    }
+
+    TransferFunction toFunction() {
+      return formula == null ? new SimulatedTransfer(inputs, ratesHz, deadTimeMs) : formula.toTransfer();
+    }
+  }
 
   /** A sparse matrix without the columns of its dense rows, which are one array in memory. */
   private record Rows(int[][] columns, double[][] values) {

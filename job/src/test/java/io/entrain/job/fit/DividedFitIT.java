@@ -120,6 +120,17 @@ class DividedFitIT {
   }
 
   @Test
+  void shouldDivideAFitWhoseTransferFunctionsAreSimulated() {
+    FitSpec spec = new FitSpec().withSettings(List.of("cell_model = glif3", "threshi = 0.8")).withSeed(1L).withLoops(4);
+    FitJob.run(FitRequest.of(folder.resolve("glif-local"), study, spec), DESIGN, ALONE);
+    FitJob.run(FitRequest.of(folder.resolve("glif-divided"), study, spec), DESIGN, new SecondProcess(begun::add).context());
+    assertThat(begun).contains("part 2 of the targets", "calibrating (b)");
+    assertThat(RESULTS).allSatisfy(
+        file -> assertThat(folder.resolve("glif-divided").resolve(file))
+            .hasSameBinaryContentAs(folder.resolve("glif-local").resolve(file)));
+  }
+
+  @Test
   void shouldCalibrateSessionBySessionWithAGoodScore() {
     assertThat(folder.resolve("local").resolve(FitPlan.FILE)).content().contains("\"sessions\"");
     assertThat(local.comparison().orElseThrow().results().score().explained().value()).isGreaterThan(0.8);

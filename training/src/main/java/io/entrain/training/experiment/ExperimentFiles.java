@@ -52,6 +52,7 @@ public final class ExperimentFiles {
   public static final String STIMULUS = "X_stim.h5";
   public static final String TARGETS = "utarg.h5";
   public static final String RATES = "rates.h5";
+  static final String TRANSFER = "transfer.h5";
   static final String FEED_FORWARD_RATES = "rateX.h5";
   static final String STIMULATIONS = "stimulation.h5";
   public static final String TRIAL_CURRENTS = "X_trial.h5";
@@ -69,7 +70,7 @@ public final class ExperimentFiles {
   static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
-          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, INITIAL, PARAMETERS,
+          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, INITIAL, PARAMETERS,
           NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */

@@ -1,8 +1,6 @@
 package io.entrain.training.experiment;
 
-import io.entrain.cell.LifModel;
-import io.entrain.cell.NeuronConstants;
-import io.entrain.cell.WhiteNoise;
+import io.entrain.cell.SelectedNeurons;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.engine.learning.ChangePenalty;
@@ -10,7 +8,6 @@ import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.StimulusRows;
-import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -20,7 +17,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -33,7 +29,7 @@ public final class Subnetworks {
   /** Whether some ranges are subnetworks that {@link #read} can take out of a network. */
   public static boolean exist(Experiment network, List<NeuronRange> ranges) {
     NetworkModel model = network.model();
-    return model.staticSynapses() == null && model.constants().cell() instanceof LifModel && !network.hasStimulations()
+    return model.staticSynapses() == null && !network.hasStimulations()
         && ranges.stream().allMatch(range -> isClosed(range, model));
   }
 
@@ -59,7 +55,8 @@ public final class Subnetworks {
             stimulus(task.stimulus().rows(range), own, config), new NeuronTable(own, task.targets().rows()), task.feedForwardRates()))
         .toList();
     return Experiment.of(
-        config, constants(inWhole.model().constants(), range), null, new SynapseTable(own, plastic.offsets(), sources, plastic.weights()),
+        config, SelectedNeurons.of(inWhole.model().constants(), IntStream.range(range.from(), range.to()).toArray()), null,
+        new SynapseTable(own, plastic.offsets(), sources, plastic.weights()),
         new ChangePenalty(SparseMatrix.zeros(new int[range.size()][0])), tasks);
   }
 
@@ -73,18 +70,6 @@ public final class Subnetworks {
       }
     }
     return new TaskStimulus.Stored(new NeuronTable(own, rows));
-  }
-
-  private static NeuronConstants constants(NeuronConstants whole, NeuronRange range) {
-    UnaryOperator<double[]> own = values -> Arrays.copyOfRange(values, range.from(), range.to());
-    SynapseConstants synapses = whole.synapses();
-    LifModel cell = (LifModel) whole.cell();
-    return new NeuronConstants(
-        new SynapseConstants(
-            synapses.dtMs(), synapses.delaySteps(), synapses.tauBaleMs(), synapses.tauBaliMs(), own.apply(synapses.tauPlasMs()),
-            own.apply(synapses.externalInput())),
-        new LifModel(cell.vre(), own.apply(cell.threshold()), own.apply(cell.membraneRate())), whole.refractorySteps(),
-        whole.noise().map(noise -> new WhiteNoise(noise.model(), own.apply(noise.amplitude()))));
   }
 
   /**

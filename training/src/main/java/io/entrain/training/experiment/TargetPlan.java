@@ -5,15 +5,14 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.LifConfig;
-import io.entrain.config.NoiseModel;
-import io.entrain.config.PluginCellConfig;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.input.RateTargets;
 import io.entrain.input.RecordedCurrents;
-import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.TargetCurrents;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.InitialActivity;
+import io.entrain.network.SynapseTable;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.RecordedTableReader;
 import io.entrain.recordings.RecordedTables;
@@ -24,12 +23,13 @@ import io.entrain.recordings.TargetSource.Sigma;
 import io.entrain.recordings.VectorReader;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.plugin.PluginLoader;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where the targets come from, and which neurons are trained.
@@ -67,12 +67,6 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
 
   /** The same for the first {@code neurons} neurons of the network only. */
   public static TargetPlan read(ExperimentConfig config, TargetSource source, int neurons) {
-    if (source.activity() instanceof Activity.Rates && config.dynamics().cell() instanceof PluginCellConfig cell) {
-      throw new ConfigException(
-          "cell_model = %s: recorded rates cannot be converted to currents, because no formula is known for this model; give currents"
-              .formatted(cell.plugin().plugin())
-              + " with --targets");
-    }
     RecordedTables tables = RecordedTableReader.read(source, config.time().targetRows(), neurons);
     if (source.activity() instanceof Activity.Rates) {
       RateCheck.requireReachable(config, source, tables);
@@ -131,10 +125,12 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
   /**
    * Computes the target currents.
    *
+   * @param staticSynapses null if there are none
    * @param notes receives notes for the user about the conversion, one line each
    */
   public TargetCurrents currents(
-      ExperimentConfig config, PluginLoader plugins, NeuronConstants constants, InitialActivity activity, List<String> notes) {
+      ExperimentConfig config, PluginLoader plugins, NeuronConstants constants, @Nullable SynapseTable staticSynapses,
+      InitialActivity activity, List<String> notes) {
     if (recording.isEmpty()) {
       return plugins.load(TargetCurrents.class, config.generators().targets(), config, config.generators().targets(), activity);
     }
@@ -142,18 +138,16 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     notes.addAll(recorded.tables().notes());
     return switch (recorded.source().activity()) {
       case Activity.Currents() -> recorded.unconverted();
-      case Activity.Rates rates -> converted(config, recorded, rates, constants, activity, notes);
+      case Activity.Rates rates -> {
+        TransferFunction[] transfers = transfers(config, recorded, rates.sigma(), constants, staticSynapses, activity, notes);
+        yield converted(config, recorded, rates, constants, transfers, notes);
+      }
     };
   }
 
   private TargetCurrents converted(
-      ExperimentConfig config,
-      Recording recorded,
-      Activity.Rates rates,
-      NeuronConstants constants,
-      InitialActivity activity,
+      ExperimentConfig config, Recording recorded, Activity.Rates rates, NeuronConstants constants, TransferFunction[] transfers,
       List<String> notes) {
-    double[] sigma = sigmas(config, rates.sigma(), recorded.tables(), activity, notes);
     double[] subtracted = new double[config.population().neurons()];
     if (rates.subtractExternalInput()) {
       subtracted = constants.synapses().externalInput().clone();
@@ -163,15 +157,48 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
                 + " the synaptic current only");
       }
     }
-    return new RateTargets(recorded.unconverted(), transfers(config, sigma), subtracted, origin(config));
+    return new RateTargets(recorded.unconverted(), transfers, subtracted, origin(config));
+  }
+
+  private TransferFunction[] transfers(
+      ExperimentConfig config, Recording recorded, Sigma sigma, NeuronConstants constants, @Nullable SynapseTable staticSynapses,
+      InitialActivity activity, List<String> notes) {
+    RecordedUnits units = RecordedUnits.of(config);
+    int[] neurons = IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) || isTrained(neuron)).toArray();
+    SynapticNoise synaptic = null;
+    if (!TransferFunctions.haveFormula(config)) {
+      notes.add("the cells were simulated with constant currents and noise, to find those with which they fire at their recorded rates");
+      if (staticSynapses != null && sigma instanceof Sigma.Measured) {
+        synaptic = new SynapticNoise(config, staticSynapses, expectedSpikes(config, recorded.tables(), activity));
+      }
+    }
+    return TransferFunctions.of(config, constants, sigmas(config, sigma, recorded.tables(), activity, notes), synaptic, neurons);
+  }
+
+  /** The spikes of each neuron in a trial: at its mean recorded rate if it is trained, and otherwise as in the initial pass. */
+  private double[] expectedSpikes(ExperimentConfig config, RecordedTables tables, InitialActivity activity) {
+    double trialSeconds = config.time().steps() * config.time().dtMs() / 1000;
+    return Vectors.of(activity.spikeCounts().length, neuron -> {
+      if (!isTrained(neuron)) {
+        return activity.spikeCounts()[neuron];
+      }
+      double sumHz = 0;
+      for (int task = 0; task < tasks; task++) {
+        for (int row = 0; row < tables.rows(); row++) {
+          sumHz += tables.value(task, row, tables.columnOfNeuron()[neuron]);
+        }
+      }
+      return trialSeconds * sumHz / tasks / tables.rows();
+    });
   }
 
   private static double[] sigmas(
       ExperimentConfig config, Sigma source, RecordedTables tables, InitialActivity activity, List<String> notes) {
     double[] sigma = new double[config.population().neurons()];
     switch (source) {
+      case Sigma.Measured() when !TransferFunctions.haveFormula(config) -> sigma = ConstantsFactory.noiseStrength(config);
       case Sigma.Measured() -> {
-        sigma = measuredSigmas(config, activity);
+        sigma = TransferFunctions.measuredSigmas(config, activity);
         if (config.dynamics().synapses().k() == 0) {
           notes.add("sigma of Ricciardi's formula is the noise parameter sig, because there are no static synapses" + FORMULA);
         } else {
@@ -190,15 +217,6 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     return sigma;
   }
 
-  /** The sigma of each neuron unless the user gives one: from the initial pass, or {@code sig} if there are no static synapses. */
-  public static double[] measuredSigmas(ExperimentConfig config, InitialActivity activity) {
-    double[] sigma = ConstantsFactory.noiseStrength(config);
-    if (config.dynamics().synapses().k() > 0) {
-      Arrays.fill(sigma, RicciardiTransfer.sigmaOfCurrent(activity.currentSpread(), config.dynamics().synapses().tauBaleMs()));
-    }
-    return sigma;
-  }
-
   private static double[] sigmaOfColumns(DatasetReference reference, int columns) {
     double[] sigma = VectorReader.read(reference, columns);
     for (int column = 0; column < sigma.length; column++) {
@@ -208,20 +226,5 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
       }
     }
     return sigma;
-  }
-
-  /** The transfer function of every neuron. As in TrainSpikingNet, inhibitory neurons also use the constants of excitatory ones. */
-  public static RicciardiTransfer[] transfers(ExperimentConfig config, double[] sigmas) {
-    LifConfig cell = config.dynamics().cell().lif();
-    boolean stepwise = config.dynamics().learning().rule().correctsForTimeStep() && config.dynamics().synapses().k() == 0;
-    List<RicciardiTransfer> transfers = new ArrayList<>();
-    boolean voltage = config.dynamics().noise().model() == NoiseModel.VOLTAGE;
-    double scale = stepwise ? RicciardiTransfer.scaledBySteps(cell.tauMemeMs(), config.time().dtMs(), voltage) : 1;
-    for (double given : sigmas) {
-      double sigma = scale * given;
-      double missed = stepwise ? RicciardiTransfer.missedByStep(sigma, cell.tauMemeMs(), config.time().dtMs()) : 0;
-      transfers.add(new RicciardiTransfer(sigma, cell.tauMemeMs(), cell.threshe() + missed, cell.vre(), cell.refracMs()));
-    }
-    return transfers.toArray(RicciardiTransfer[]::new);
   }
 }

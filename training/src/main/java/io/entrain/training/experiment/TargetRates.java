@@ -2,11 +2,12 @@ package io.entrain.training.experiment;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.LifConfig;
-import io.entrain.input.RicciardiTransfer;
+import io.entrain.input.TransferFunction;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.RecordedTrials;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -51,7 +52,7 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
 
   /** Sets the rates of those of the neurons for which the experiment was read. */
   private static void predict(Experiment experiment, ExperimentFiles files, int[] neurons, float[][][] hz) {
-    IntFunction<RicciardiTransfer> transfers = transfers(experiment, files);
+    IntFunction<TransferFunction> transfers = transfers(experiment, files);
     boolean hasFormula = experiment.config().dynamics().cell() instanceof LifConfig;
     double[] external = experiment.model().constants().synapses().externalInput();
     for (int i = 0; i < neurons.length; i++) {
@@ -59,7 +60,7 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
       if (!experiment.model().plasticSynapses().rows().contains(neuron)) {
         continue;
       }
-      RicciardiTransfer transfer = transfers.apply(neuron);
+      TransferFunction transfer = transfers.apply(neuron);
       for (int task = 0; task < hz.length; task++) {
         NeuronTable targets = experiment.tasks().get(task).targets();
         for (int row = 0; row < targets.rows().length; row++) {
@@ -71,13 +72,13 @@ public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTri
   }
 
   /** The transfer function of each neuron. Its noise comes from the static synapses, if there are any. */
-  private static IntFunction<RicciardiTransfer> transfers(Experiment experiment, ExperimentFiles files) {
+  private static IntFunction<TransferFunction> transfers(Experiment experiment, ExperimentFiles files) {
     ExperimentConfig config = experiment.config();
     SynapseTable synapses = experiment.model().staticSynapses();
     if (synapses != null && config.dynamics().synapses().k() > 0) {
-      return new SynapticNoise(config, synapses, files.readInitial().spikeCounts())::transfer;
+      return new SynapticNoise(config, synapses, Arrays.stream(files.readInitial().spikeCounts()).asDoubleStream().toArray())::transfer;
     }
-    RicciardiTransfer[] transfers = TargetPlan.transfers(config, ConstantsFactory.noiseStrength(config));
+    TransferFunction[] transfers = TransferFunctions.formula(config, ConstantsFactory.noiseStrength(config));
     return neuron -> transfers[neuron];
   }
 }

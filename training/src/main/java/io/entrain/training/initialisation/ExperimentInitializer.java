@@ -29,6 +29,7 @@ import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TargetPlan;
 import io.entrain.training.experiment.TargetRowsCheck;
 import io.entrain.training.experiment.TaskStimulus;
+import io.entrain.training.experiment.TransferFile;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -139,7 +140,7 @@ public final class ExperimentInitializer {
     if (config.population().feedForward() > 0) {
       files.writeFeedForwardRates(feedForwardRates);
     }
-    List<NeuronTable> targets = targets(plan, constants, activity, notes);
+    List<NeuronTable> targets = targets(files, plan, constants, staticSynapses, activity, notes);
     if (options.refinement() != TargetRefinement.NONE) {
       Experiment draft =
           Experiment.of(
@@ -207,9 +208,12 @@ public final class ExperimentInitializer {
     return activity;
   }
 
-  private List<NeuronTable> targets(TargetPlan plan, NeuronConstants constants, InitialActivity activity, List<String> notes) {
-    TargetCurrents currents = plan.currents(config, directory.plugins(), constants, activity, notes);
+  private List<NeuronTable> targets(
+      ExperimentFiles files, TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity,
+      List<String> notes) {
+    TargetCurrents currents = plan.currents(config, directory.plugins(), constants, staticSynapses, activity, notes);
     if (currents instanceof RateTargets ofRates) {
+      TransferFile.write(files, ofRates.transfers());
       currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());
     }
     List<NeuronTable> targets = generator.targets("targets", currents, plan.tasks());

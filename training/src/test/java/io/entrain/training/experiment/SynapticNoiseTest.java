@@ -10,6 +10,7 @@ import io.entrain.training.BackendSpeed;
 import io.entrain.training.initialisation.InitialPass;
 import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class SynapticNoiseTest {
     Experiment experiment = BackendSpeed.generate(config, PluginLoader.ofAnySource(), 1);
     SynapseTable synapses = experiment.model().staticSynapses();
     InitialActivity activity = InitialPass.run(config, experiment.model().constants(), synapses, 1);
-    SynapticNoise noise = new SynapticNoise(config, synapses, activity.spikeCounts());
+    SynapticNoise noise = new SynapticNoise(config, synapses, Arrays.stream(activity.spikeCounts()).asDoubleStream().toArray());
     double[] external = experiment.model().constants().synapses().externalInput();
     double[] predicted =
         IntStream.range(0, 2 * HALF).mapToDouble(i -> noise.transfer(i).rate(activity.meanCurrent()[i] + external[i])).toArray();
