@@ -49,9 +49,9 @@ final class Units {
     return units.containsKey(name);
   }
 
-  /** Whether this is a unit that needs no number. In a cell model, a single letter such as V is more likely a misspelled variable. */
+  /** Whether this is a unit that needs no number. An electrical one of a single letter, such as V, is more likely a misspelled name. */
   boolean standsAlone(String name) {
-    return has(name) && (this == OF_TIME || name.length() > 1);
+    return OF_TIME.has(name) || (has(name) && name.length() > 1);
   }
 
   /**
