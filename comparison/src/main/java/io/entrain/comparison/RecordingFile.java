@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 /** The recording of a job. Each of its parts is read when it is first needed, and then shared by all steps of the job. Thread-safe. */
 public final class RecordingFile {
@@ -88,10 +87,11 @@ public final class RecordingFile {
     double[] all = TraceScales.of(units, fold);
     return sessions.stream().map(session -> {
       double[] factors = Arrays.stream(session.part().neurons()).mapToDouble(unit -> all[unit]).toArray();
-      Supplier<SpikeTrains> reader = () -> scaled(session.read(), factors);
-      return Arrays.stream(factors).allMatch(factor -> factor == 1)
-          ? session
-          : new SessionTrials(session.part(), sessions.size() == 1 ? new Lazy<>(reader) : reader);
+      if (Arrays.stream(factors).allMatch(factor -> factor == 1)) {
+        return session;
+      }
+      SessionTrials scaled = session.map(recorded -> scaled(recorded, factors));
+      return sessions.size() == 1 ? scaled.keptInMemory() : scaled;
     }).toList();
   }
 

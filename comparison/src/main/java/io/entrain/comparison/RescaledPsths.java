@@ -80,7 +80,7 @@ public final class RescaledPsths {
   /** The squared error, the signal variance, and the sampling variance of the first. */
   private double[] sums(SessionTrials session, int fold) {
     int[] neurons = session.part().neurons();
-    SpikeTrains trials = session.read().inFold(fold);
+    SpikeTrains trials = session.inFold(fold);
     int common = Responses.bins(model, trials, binMs);
     BinnedSpikes recorded = new BinnedSpikes(trials, neurons.length, model.tasks(), common, binMs);
     double[] sums = new double[3];

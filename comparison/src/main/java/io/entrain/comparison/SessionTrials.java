@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
@@ -7,26 +8,41 @@ import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SessionPart;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 
-/** The recorded trials of a session. Those of pooled sessions are read whenever they are needed, so that only a few are in memory. */
-public record SessionTrials(SessionPart part, Supplier<SpikeTrains> reader) {
+/**
+ * The recorded trials of a session. Those of pooled sessions are read whenever they are needed, so that only a few are in memory.
+ *
+ * @param reader returns all trials, but may leave out the activity of those outside the chosen folds, which count from 0
+ */
+public record SessionTrials(SessionPart part, Function<IntPredicate, SpikeTrains> reader) {
   /** All sessions of a converted recording that has single trials. */
   public static List<SessionTrials> of(Path file, Session recording) {
     List<SessionPart> parts = SessionPart.of(recording);
-    return parts.stream().map(part -> {
-      Supplier<SpikeTrains> reader = () -> read(file, part);
-      return new SessionTrials(part, parts.size() == 1 ? new Lazy<>(reader) : reader);
-    }).toList();
+    return parts.stream().map(part -> new SessionTrials(part, folds -> read(file, part, folds)))
+        .map(session -> parts.size() == 1 ? session.keptInMemory() : session).toList();
   }
 
   /** Trials that are a whole recording. */
   public static SessionTrials of(SpikeTrains trials) {
-    return new SessionTrials(SessionPart.whole(trials.neurons(), trials.trials().size(), trials.tasks()), () -> trials);
+    return new SessionTrials(SessionPart.whole(trials.neurons(), trials.trials().size(), trials.tasks()), _ -> trials);
   }
 
-  private static SpikeTrains read(Path file, SessionPart part) {
-    SpikeTrains trials = SpikeTrains.read(file, part.group());
+  /** The same trials, which are read only once. */
+  SessionTrials keptInMemory() {
+    Lazy<SpikeTrains> all = new Lazy<>(this::read);
+    return new SessionTrials(part, _ -> all.get());
+  }
+
+  /** The same session, whose trials are changed as they are read. */
+  SessionTrials map(UnaryOperator<SpikeTrains> change) {
+    return new SessionTrials(part, reader.andThen(change));
+  }
+
+  private static SpikeTrains read(Path file, SessionPart part, IntPredicate folds) {
+    SpikeTrains trials = SpikeTrains.read(file, part.group(), folds);
     boolean matches =
         trials.neurons() == part.neurons().length && trials.trials().stream().allMatch(trial -> part.ownTask(trial.task()) >= 0);
     if (!matches && !part.group().isEmpty()) {
@@ -38,6 +54,23 @@ public record SessionTrials(SessionPart part, Supplier<SpikeTrains> reader) {
 
   /** The trials, with the session's own numbers of neurons, and with the tasks of the whole recording. */
   public SpikeTrains read() {
-    return reader.get();
+    return reader.apply(_ -> true);
+  }
+
+  /** The trials of a fold, which counts from 1; all trials if it is 0. */
+  public SpikeTrains inFold(int fold) {
+    return reader.apply(own -> fold == 0 || own == fold - 1).inFold(fold);
+  }
+
+  /** The trials outside of a fold, which counts from 1; all trials if it is 0. */
+  public SpikeTrains withoutFold(int fold) {
+    return reader.apply(own -> own != fold - 1).withoutFold(fold);
+  }
+
+  /** All trials without their activity, which is not read. */
+  public SpikeTrains outline() {
+    SpikeTrains all = reader.apply(_ -> false);
+    List<Trial> empty = all.trials().stream().map(trial -> Trial.empty(trial.task(), trial.fold())).toList();
+    return new SpikeTrains(all.neurons(), all.periodMs(), all.binMs(), empty);
   }
 }

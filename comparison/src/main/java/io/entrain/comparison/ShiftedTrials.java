@@ -96,9 +96,8 @@ public record ShiftedTrials(
 
   private Score score(SpikeTrains simulated, Response response, double laterMs) {
     double[] shiftedMs = Arrays.stream(response.beginMs).map(beginMs -> beginMs + laterMs).toArray();
-    List<SessionTrials> aligned = sessions.stream().map(
-        session -> new SessionTrials(
-            session.part(), () -> session.read().firstTasks(shiftedMs.length).inFold(fold).window(response.beginMs, response.durationMs)))
+    List<SessionTrials> aligned = sessions.stream()
+        .map(session -> session.map(all -> all.firstTasks(shiftedMs.length).inFold(fold).window(response.beginMs, response.durationMs)))
         .toList();
     return psths(simulated.window(shiftedMs, response.durationMs)).detailedScore(aligned, fold);
   }

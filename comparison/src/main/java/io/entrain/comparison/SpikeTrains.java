@@ -121,6 +121,10 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
       return new Trial(task, fold, Vectors.select(timesMs, kept), Vectors.select(neurons, kept), keptCounts, observedMs);
     }
 
+    static Trial empty(int task, int fold) {
+      return new Trial(task, fold, new double[0], new int[0]);
+    }
+
     /** Whether all neurons are known to have been observed throughout. */
     public boolean isComplete() {
       return observedMs.length == 0;
@@ -309,13 +313,14 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
    * @throws DataFileException if it is not such a file
    */
   public static SpikeTrains read(Path path) {
-    return read(path, "");
+    return read(path, "", _ -> true);
   }
 
-  static SpikeTrains read(Path path, String group) {
+  /** The trials outside the chosen folds, which count from 0, are left empty. */
+  static SpikeTrains read(Path path, String group, IntPredicate chosenFolds) {
     try (Hdf5File file = Hdf5File.open(path)) {
       if (TrialActivity.isIn(file, group)) {
-        return binned(file, group);
+        return binned(file, group, chosenFolds);
       }
       SpikeDatasets.Content spikes = SpikeDatasets.read(file, group);
       SpikeDatasets table = spikes.trials();
@@ -334,23 +339,27 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
       IntFunction<double[]> observed = PartlyObserved.read(file, group, folds.length, spikes.neurons());
       List<Trial> trials = new ArrayList<>();
       for (int trial = 0; trial < table.tasks().length; trial++) {
-        trials.add(trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period).observedOnly(observed.apply(trial)));
+        trials.add(
+            chosenFolds.test(folds[trial])
+                ? trial(spikes, trial, folds[trial], table.startMs()[trial] + skip + edge, period).observedOnly(observed.apply(trial))
+                : Trial.empty(table.tasks()[trial], folds[trial]));
       }
       return new SpikeTrains(spikes.neurons(), period, 0, file.hasAttribute("/", SpikeFile.ANTITHETIC), trials);
     }
   }
 
-  private static SpikeTrains binned(Hdf5File file, String group) {
+  private static SpikeTrains binned(Hdf5File file, String group, IntPredicate chosenFolds) {
     TrialActivity activity = TrialActivity.read(file, group);
     double binMs = 1000 * activity.binS();
     IntFunction<double[]> observed = PartlyObserved.read(file, group, activity.tasks().length, activity.neurons());
     List<Trial> trials = new ArrayList<>();
-    int rows = 0;
     for (int trial = 0; trial < activity.tasks().length; trial++) {
-      float[] ratesHz = activity.trial().apply(trial);
-      rows = ratesHz.length / activity.neurons();
-      trials.add(binnedTrial(activity, trial, ratesHz).observedOnly(observed.apply(trial)));
+      trials.add(
+          chosenFolds.test(activity.folds()[trial])
+              ? binnedTrial(activity, trial, activity.trial().apply(trial)).observedOnly(observed.apply(trial))
+              : Trial.empty(activity.tasks()[trial], activity.folds()[trial]));
     }
+    int rows = activity.trial().apply(0).length / activity.neurons();
     return new SpikeTrains(activity.neurons(), rows * binMs, binMs, trials);
   }
 

@@ -43,7 +43,7 @@ public final class ScoringTrials {
     if (sessions > 1 || fold == 0 || !recording.hasTrials()) {
       return usual;
     }
-    SessionTrials heldOut = SessionTrials.of(recording.trials(fold).getFirst().read().inFold(fold));
+    SessionTrials heldOut = SessionTrials.of(recording.trials(fold).getFirst().inFold(fold));
     return VarianceShare.explainable(List.of(heldOut), binMs).value() < WEAK_SIGNAL
         ? forWeakResponses(usual, neurons, conditions * seconds, design)
         : usual;

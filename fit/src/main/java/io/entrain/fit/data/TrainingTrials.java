@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  */
 public final class TrainingTrials {
   private final SessionTrials all;
-  private final Predicate<Trial> outsideFold;
+  private final int heldOutFold;
   private final Predicate<Trial> learned;
   private final List<Stimulation> stimulations;
 
@@ -24,17 +24,22 @@ public final class TrainingTrials {
   public TrainingTrials(SessionTrials all, int heldOutFold, List<Stimulation> stimulations) {
     this.all = all;
     this.stimulations = stimulations;
-    outsideFold = trial -> trial.fold() != heldOutFold - 1;
-    learned = outsideFold.and(trial -> Stimulation.in(stimulations, trial.task()).map(Stimulation::learned).orElse(true));
+    this.heldOutFold = heldOutFold;
+    learned = trial -> trial.fold() != heldOutFold - 1 && Stimulation.in(stimulations, trial.task()).map(Stimulation::learned).orElse(true);
   }
 
   public SessionPart part() {
     return all.part();
   }
 
+  /** The trials outside of the held-out fold, without their activity. */
+  public SpikeTrains outline() {
+    return all.outline().withoutFold(heldOutFold);
+  }
+
   /** The trials that may be learned. */
   public SpikeTrains read() {
-    return all.read().select(learned);
+    return all.withoutFold(heldOutFold).select(learned);
   }
 
   /** The training trials without a stimulation, and those with one of these. */
@@ -53,6 +58,6 @@ public final class TrainingTrials {
    * tasks, which are never trained: a test holds the stimulated neurons at these rates, and compares the others with them.
    */
   public SpikeTrains readWithPredicted() {
-    return all.read().select(outsideFold);
+    return all.withoutFold(heldOutFold);
   }
 }

@@ -17,7 +17,7 @@ import java.util.Random;
  */
 public final class EarlyDifference {
   /** There are too few spikes in a shorter time. */
-  private static final double SHORTEST_MS = 50;
+  public static final double SHORTEST_MS = 50;
 
   private static final int DIVISIONS = 200;
 

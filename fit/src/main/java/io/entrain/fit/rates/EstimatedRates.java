@@ -277,7 +277,7 @@ public final class EstimatedRates implements RatesToLearn {
 
   @Override
   public boolean differBetweenTasks(double untilMs) {
-    return differences.computeIfAbsent(
+    return untilMs >= EarlyDifference.SHORTEST_MS && differences.computeIfAbsent(
         untilMs,
         time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
   }

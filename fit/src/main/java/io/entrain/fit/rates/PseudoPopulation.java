@@ -67,7 +67,7 @@ final class PseudoPopulation {
   }
 
   private static Member member(TrainingTrials session, int controls) {
-    SpikeTrains trials = session.readWithPredicted();
+    SpikeTrains trials = session.outline();
     List<Integer> rare = Arrays.stream(session.part().tasks()).filter(task -> task < controls)
         .filter(task -> trials.ofTask(task).trials().size() < RareConditions.MIN_TRIALS).boxed().toList();
     return new Member(session, trials.binMs(), rare);

@@ -45,7 +45,7 @@ public record RecordedVariability(
       return Optional.empty();
     }
     int neurons = sessions.stream().mapToInt(session -> session.part().neurons().length).sum();
-    SpikeTrains first = sessions.getFirst().read();
+    SpikeTrains first = sessions.getFirst().outline();
     double[] windowsMs = FanoCurve.windowsMs(first);
     RecordedVariability all = new RecordedVariability(
         CountResiduals.windowMs(first), new int[neurons], new double[neurons], new double[neurons], new double[neurons][],

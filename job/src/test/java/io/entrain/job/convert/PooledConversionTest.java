@@ -75,6 +75,28 @@ class PooledConversionTest {
     assertThat(Directories.names(folder)).noneMatch(name -> name.startsWith("."));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldReadOnlyTheChosenFoldsOfASession(boolean binned) {
+    String[] rows = {data.session("a", 2, 9, TUNED, "left"), data.session("b", 2, 9, TUNED, "left")};
+    ConvertOptions options = bySide();
+    if (binned) {
+      List<String> counts = IntStream.range(0, 9 * 5 * 2)
+          .mapToObj(i -> "%d,%s,%d,%d".formatted(i / 10 + 1, i / 2 % 5 / 10.0, i % 2, i * i % 7)).toList();
+      List.of("a", "b").forEach(name -> data.table(name, "trial,time,unit,count", counts));
+      options = options.bin(0.1);
+    }
+    SessionTrials session = sessions(data.pooled(options, rows)).getLast();
+    SpikeTrains all = session.read();
+    assertThat(all.binned()).isEqualTo(binned);
+    assertThat(session.inFold(2).trials()).hasSize(3);
+    assertThat(session.inFold(2)).usingRecursiveComparison().isEqualTo(all.inFold(2));
+    assertThat(session.withoutFold(2)).usingRecursiveComparison().isEqualTo(all.withoutFold(2));
+    assertThat(session.outline()).usingRecursiveComparison().ignoringFieldsMatchingRegexes("trials.*(timesMs|neurons|counts)")
+        .isEqualTo(all);
+    assertThat(session.outline().trials()).allMatch(trial -> trial.neurons().length == 0);
+  }
+
   @Test
   void shouldWriteTheSameFileAgain() throws IOException {
     String[] rows = IntStream.range(0, 6).mapToObj(i -> data.session("s" + i, 2, 6, TUNED, "left")).toArray(String[]::new);
