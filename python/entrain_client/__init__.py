@@ -20,6 +20,7 @@ from .document import Document
 from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id, by_index
+from .intracellular import Intracellular
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
@@ -33,7 +34,7 @@ __version__ = "0.9.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork",
-    "FoldComparison", "FoldEffects", "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes", "Synapses",
-    "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording", "fit",
-    "import_run", "inspect", "open", "perturb",
+    "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes",
+    "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording",
+    "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

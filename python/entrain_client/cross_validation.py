@@ -7,9 +7,10 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 import numpy as np
 
 from . import alignment, arguments, command, scan_request, stored
-from .arguments import Time
+from .arguments import Drive, Time
 from .command import EntrainError
 from .document import document_of
+from .given_tables import saved_perturbation
 from .options import CrossValidateOptions, PerturbOptions
 from .record import Record, Records, renamed
 from .recordings import FittedNetwork
@@ -164,7 +165,7 @@ class CrossValidation:
         self,
         trials: Optional[int] = None,
         silence: Neurons = None,
-        drive: Optional[Tuple[Neurons, float]] = None,
+        drive: Drive = None,
         cut: Optional[str] = None,
         *,
         during_s: Optional[Tuple[Time, Time]] = None,
@@ -181,8 +182,8 @@ class CrossValidation:
         """
         first = Path(self.scores.directory[0])
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
-        given = arguments.perturbation({"ntrials": trials, **change, **options}, first)
-        (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
+        with saved_perturbation({"ntrials": trials, **change, **options}, first) as given:
+            (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         named = alignment.of(first).with_ids
         folds = [
             {"perturbation": named(group.perturbation), "fold": fit.fold, "seed": fit.seed, **fit.effect}
@@ -221,7 +222,7 @@ def cross_validate(
     >>> study = entrain.cross_validate("study", "two-areas.h5")
     >>> study.scores.to_pandas()
     """
-    words = command.options(arguments.fit(options), joined=True)
+    words = command.options(arguments.fit(options, recording), joined=True)
     (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
     return CrossValidation(directory, result)
 

@@ -9,6 +9,7 @@ import numpy as np
 
 from . import alignment, command, display, scan_request, stored
 from .command import EntrainError
+from .given_tables import saved_perturbation
 from .record import Record
 from .results import PerturbationResults
 from .verdicts import in_the_brain, percent, recovery_notes, with_footnotes
@@ -148,9 +149,10 @@ def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[s
     """Scans a network, or each fit of a cross-validation. ``given``: the changes, and ``during_s``."""
     if "during" in options:
         raise EntrainError("during: a scan takes its periods as during_s, in seconds or as texts such as 'go+100ms'")
-    with scan_request.table_file(name, given, scan_request.networks(directory)[0][1]) as file:
-        words = command.options({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, joined=True)
-        command.follow("perturb", directory, *words)
+    network = scan_request.networks(directory)[0][1]
+    with scan_request.table_file(name, given, network) as file:
+        with saved_perturbation({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, network) as passed:
+            command.follow("perturb", directory, *command.options(passed, joined=True))
     return _read(directory, name)
 
 
@@ -177,6 +179,8 @@ def _variables(effect: PerturbationResults) -> Dict[str, object]:
     if kind in _AMOUNTS:
         column, unit = _AMOUNTS[kind]
         target, number = target.rsplit(": ", 1)
+        number, times, pattern = number.partition(" times ")
+        target += times + pattern
         amount[column] = round(float(number.removesuffix(unit)) / (100 if unit == "%" else 1), 9)
     from_s, to_s = effect.during_s or (np.nan, np.nan)
     return {"kind": kind, "target": target, **amount, "from_s": round(from_s, 9), "to_s": round(to_s, 9)}
