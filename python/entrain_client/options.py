@@ -117,21 +117,13 @@ class FitOptions(TypedDict, total=False):
 class InitOptions(TypedDict, total=False):
     set: Union[Mapping[str, object], Texts]
     inputs: Optional[str]
-    feedforward_rates: Texts
     dataset: Optional[str]
     time_axis: Optional[str]
     rows: Optional[str]
-    neuron_map: Optional[str]
     fold: Optional[int]
-    train_only: Optional[str]
-    hold_out_neurons: Optional[str]
-    sigma: Optional[str]
     keep_external_input: Optional[bool]
     tasks: Optional[int]
     stimulus_limit: Optional[int]
-    wiring: File
-    static_wiring: File
-    excitatory: Optional[str]
     connect: Optional[str]
     itasks: Optional[str]
     embed: Optional[bool]
@@ -141,11 +133,14 @@ class InitOptions(TypedDict, total=False):
 class PerturbOptions(TypedDict, total=False):
     recording: File
     restore: Union[int, str, None]
+    drive_pattern: File
     controls: Optional[int]
     perturbations: File
     seed: Optional[int]
     spikes: Optional[str]
     spikes_format: Optional[str]
+    record: Optional[str]
+    record_every: Optional[str]
     save_in: File
     no_plot: Optional[bool]
     format: Optional[str]
@@ -168,6 +163,8 @@ class TestOptions(TypedDict, total=False):
     independent: Optional[bool]
     spikes: Optional[str]
     spikes_format: Optional[str]
+    record: Optional[str]
+    record_every: Optional[str]
     save_in: File
     no_plot: Optional[bool]
     format: Optional[str]
@@ -246,12 +243,15 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "restore": ("restore", "string"),
         "from": ("from", "string"),
         "to": ("to", "string"),
+        "drive_pattern": ("drive_pattern", "file"),
         "ntrials": ("trials", "integer"),
         "controls": ("controls", "integer"),
         "perturbations": ("perturbations", "file"),
         "seed": ("seed", "integer"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
+        "record": ("record", "string"),
+        "record_every": ("record_every", "string"),
         "no_plot": ("no_plot", "boolean"),
         "format": ("format", "string"),
     },
@@ -270,6 +270,8 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "independent": ("independent", "boolean"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
+        "record": ("record", "string"),
+        "record_every": ("record_every", "string"),
         "no_plot": ("no_plot", "boolean"),
         "format": ("format", "string"),
     },
