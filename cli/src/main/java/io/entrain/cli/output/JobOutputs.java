@@ -19,6 +19,7 @@ import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.job.convert.ConvertJob;
 import io.entrain.job.convert.InspectJob;
+import io.entrain.job.fit.CompareFoldsJob;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.job.fit.FitJob;
@@ -47,6 +48,7 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -102,6 +104,11 @@ public final class JobOutputs implements JobOutput.Provider {
           new VerdictOutput(screen, perturb.directory, null), context -> PerturbFoldsJob.run(perturb, context), VerdictOutput::print);
       case PerturbRequest perturb -> new Shown<>(
           new VerdictOutput(screen, perturb.directory, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::print);
+      case CompareRequest compare when DirectoryIdentity.of(compare.directory) instanceof DirectoryIdentity.Study -> new Shown<>(
+          new JobConsole(screen), context -> CompareFoldsJob.run(compare, context), (console, result) -> {
+            console.screen.result(result);
+            console.show(result.document(), compare.directory, Map.of());
+          });
       case CompareRequest compare when figures != null -> new Shown<>(
           new CompareOutput(screen, figures), context -> CompareJob.run(compare, context),
           CompareOutput::print);
