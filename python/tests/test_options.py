@@ -43,16 +43,21 @@ FITS = [
 ]
 PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
+SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
+RAMPS = np.linspace(0, 1, 5)[:, None] * [1, -0.5]
 CASES = {
     "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:]],
     "cross-validate": [Case(None, {**FITS[0].flags, "seeds": 1}), *FITS[1:]],
     "test": [
         Case("trained", dict(ntrials=3, neurons="2:4", restore=2, seed=7, independent=True, format="svg"), dict(neurons=[1, 2, 3])),
-        Case("trained", dict(spikes="all", spikes_format="npz", no_plot=True)),
+        Case("trained", dict(spikes="all", spikes_format="npz", no_plot=True, record="3,1", record_every="2ms"), SAMPLES),
     ],
     "perturb": [
         Case("fitted", dict(silence="1,2", ntrials=3, controls=2, format="svg", **PERIOD), dict(silence=[0, 1], **IN_PYTHON)),
         Case("fitted", dict(drive="25%: 0.3", ntrials=2, restore="latest", spikes="all", no_plot=True), dict(drive=("25%", 0.3))),
+        Case(
+            "fitted", dict(drive="3,1: 1", drive_pattern="ramps.npy", ntrials=2, record="3,1", record_every="2ms", no_plot=True),
+            dict(drive=([2, 0], RAMPS), drive_pattern=None, **SAMPLES)),
         Case("fitted", dict(cut="from.neuron < 5", ntrials=2, spikes="all", spikes_format="npz", recording="session.h5", no_plot=True)),
         Case("fitted", dict(shift="cue: 40ms", ntrials=2, no_plot=True), dict(shift=("cue", 40))),
         Case("fitted", dict(strength="cue: 50%", ntrials=2, no_plot=True), dict(strength=("cue", 0.5))),
@@ -61,7 +66,7 @@ CASES = {
     ],
     "init": [
         Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="depth > 16", connect="from.depth != 3")),
-        Case("plain", dict(wiring="synapses.csv", static_wiring="synapses.csv")),
+        Case("plain", dict(wiring="synapses.csv", static_wiring="synapses.csv", stimulus="ramp.npy"), dict(stimulus=RAMPS[:, :1])),
         Case("plain", dict(targets="tables.h5", dataset="currents", time_axis="first", rows="0:9", itasks="2", train_only="depth < 20")),
         Case("plain", dict(
             rates="tables.h5", dataset="rates", time_axis="first", rows="2:11", neuron_map="tables.h5:/columns", sigma="0.3",
@@ -101,6 +106,8 @@ def write_inputs() -> None:
         file.update(currents=random.random((2, 12, 32)), rates=5 + 10 * random.random((12, 32)), inputs=10 * random.random((12, 4)))
         file["columns"] = np.arange(32)[::-1]
     Path("synapses.csv").write_text("from,to,weight\n" + "".join(f"{neuron % 16 + 1},{neuron + 17},0.5\n" for neuron in range(16)))
+    np.save("ramps.npy", RAMPS)
+    np.save("ramp.npy", RAMPS[:, :1])
     Path("scan.csv").write_text("name,silence\nfirst,1:2\nsecond,3:4\n")
 
 
@@ -109,8 +116,8 @@ def results(directory: Path) -> Dict[str, Any]:
     found: Dict[str, Any] = {}
     for file in directory.rglob("*"):
         name = file.relative_to(directory).as_posix()
-        if "/." in f"/{name}" or Path(file.name).exists() or "ckpt" in file.name:
-            continue  # hidden; an input that was sent; or divided by nodes, with a digest in the learning curve
+        if "/." in f"/{name}" or Path(file.name).exists() or "ckpt" in file.name or file.name.startswith("given-"):
+            continue  # hidden; an input that was sent or saved; or divided by nodes, with a digest in the learning curve
         if file.suffix == ".csv" and file.name != TIMES_OF_NODES:
             with file.open(encoding="utf-8", newline="") as text:
                 for column in zip(*csv.reader(text)):

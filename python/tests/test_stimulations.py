@@ -37,6 +37,8 @@ class StimulationsTest(unittest.TestCase):
             self.assertGreater(network.comparison.stimulations.common_factor_explained[0], 0.9)
             effects = network.perturb(10, drive=("id_in_session < 4", 0.8), during_s=(0.1, 0.4)).sessions
             self.assertEqual([(row.group, row.learned) for row in effects], [("driven", True)] * 2 + [("others", True)] * 2)
+            ramp = network.perturb(2, drive=("id_in_session < 4", np.linspace(0, 0.8, 6)[:, None]), during_s=(0.1, 0.4))
+            self.assertEqual({(row.reason, row.learned) for row in ramp.sessions}, {("no_trials", False)})
 
     def test_takes_a_table_in_memory_with_a_direction_and_an_intensity(self) -> None:
         lights = {

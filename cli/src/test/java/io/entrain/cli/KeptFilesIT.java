@@ -54,7 +54,7 @@ class KeptFilesIT {
       new Request("init", "init @new -t 1"),
       new Request("training", "train @net -n 1 -r latest -t 1"),
       new Request("training", "train @net -n 1 -t 1"),
-      new Request("test", "test @net -t 1 --no-plot --spikes all"),
+      new Request("test", "test @net -t 1 --no-plot --spikes all --record 1"),
       new Request("test", "test @net -t 1 --no-plot --spikes all --spikes-format npz"),
       new Request("test", "test @net -t 1 --no-plot --spikes all --spikes-format nwb"),
       new Request("saved", "test @fit -n 2 -t 1 --spikes all --save-in @out"),

@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.simulation.Backend;
@@ -101,6 +102,15 @@ class HardwareChoiceTest {
     }, reporter.context());
     assertThat(done).isEqualTo(Backend.CPU);
     assertThat(reporter.warnings()).extracting(Warning::message).containsExactly("processors are used: GPU 0 has failed: it hangs.");
+  }
+
+  @Test
+  void shouldUseProcessorsForWorkThatGpusCannotDoUnlessGpusAreDemanded() {
+    Reporter reporter = new Reporter(JobContext.local(1, JobListener.NONE));
+    assertThat(HardwareChoice.processorsBecause("No ramps.", new Gpus(1, 1), reporter.context()).name()).isEqualTo(Backend.CPU);
+    assertThat(reporter.warnings()).extracting(Warning::message).containsExactly("processors are used: No ramps.");
+    JobContext insisting = new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE);
+    assertThatThrownBy(() -> HardwareChoice.processorsBecause("No ramps.", new Gpus(1, 1), insisting)).hasMessage("`gpu`=1: No ramps.");
   }
 
   @Test

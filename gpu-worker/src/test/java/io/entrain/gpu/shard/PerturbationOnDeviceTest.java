@@ -1,23 +1,30 @@
 package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.perturbation.DrivePattern;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
+import io.entrain.recordings.CurrentTable;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.SmallExperiment;
+import io.entrain.training.TestOptions;
+import io.entrain.training.metrics.IntracellularRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +62,34 @@ class PerturbationOnDeviceTest {
     results(new TestBackend(), new Change.Drive("neuron > 0", 0), results);
     assertThat(changes(results.getFirst())).containsOnly(0.0);
     assertThat(Arrays.stream(results.getFirst().tasks().getFirst().ratesHz()[0]).sum()).isPositive();
+  }
+
+  private static Change patterned(int rows) {
+    double[][] factors = new double[rows][];
+    Arrays.setAll(factors, row -> IntStream.range(0, 40).mapToDouble(neuron -> neuron + row).toArray());
+    return new Change.Drive("neuron > 0", 0.2, new DrivePattern("0123abcd", new CurrentTable("pattern", new double[][][] {factors})));
+  }
+
+  @Test
+  void shouldGiveEachNeuronItsCurrentButRefuseOneThatChanges() throws IOException {
+    new SmallExperiment(directory, PARAMETERS).init();
+    List<PerturbationResults> results = new ArrayList<>();
+    assertThat(results(new TestBackend(), patterned(1), results)).isEqualTo(results(Backend.processors(), patterned(1), results));
+    assertThat(Arrays.stream(changes(results.getFirst())).sum()).isPositive();
+    assertThatThrownBy(() -> results(new TestBackend(), patterned(2), results)).isInstanceOf(ConfigException.class)
+        .hasMessageStartingWith("GPUs cannot simulate a drive that changes in time");
+  }
+
+  @Test
+  void shouldRecordThePotentialsOfProcessors() throws IOException {
+    new SmallExperiment(directory, PARAMETERS).init();
+    IntracellularRecorder.Choice recorded = new IntracellularRecorder.Choice(new int[] {35, 2}, 0.5);
+    TestOptions options = new TestOptions(2, null, null, 1, null, null, TestOptions.Sampling.INDEPENDENT, recorded);
+    LocalExperiment.open(directory, Backend.processors()).test(options, ProgressListener.NONE);
+    byte[] expected = Files.readAllBytes(directory.resolve(IntracellularRecorder.NAME));
+    Files.delete(directory.resolve(IntracellularRecorder.NAME));
+    LocalExperiment.open(directory, new TestBackend()).test(options, ProgressListener.NONE);
+    assertThat(directory.resolve(IntracellularRecorder.NAME)).hasBinaryContent(expected);
   }
 
   private static double[] changes(PerturbationResults results) {
