@@ -26,7 +26,7 @@ def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], setting
         name = _provide(cluster, given, send_as, init=fits or job.get("kind") == "sweep" or bool(settings.get("init_tasks")))
     for field in jobs.file_fields(job):
         file = job[field]
-        job[field] = _held(cluster, file, name) or _send_file(cluster, file, f"files-{fingerprint(Path(file))}")
+        job[field] = _held(cluster, file, name) or _send_file(cluster, file, _folder_of(file))
     return name, {**settings, "job": job} if job else dict(settings)
 
 
@@ -87,12 +87,16 @@ def _digest(text: str) -> str:
     return hashlib.sha256(os.fsencode(text)).hexdigest()[:16]
 
 
+def _folder_of(file: str) -> str:
+    return f"files-{_digest(fingerprint(Path(file)) + _last_name(file))}"
+
+
 def _held(cluster: ControlApi, given: str, directory: str) -> Optional[str]:
     """The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs."""
     if not os.path.isfile(given):
         return given
     content, name = fingerprint(Path(given)), _last_name(given)
-    candidates = (f"{directory}/{name}", given, os.path.abspath(given), f"files-{content}/{name}")
+    candidates = (f"{directory}/{name}", given, os.path.abspath(given), f"{_folder_of(given)}/{name}")
     return next((there for there in candidates if describe(cluster, there).get("file") == content), None)
 
 

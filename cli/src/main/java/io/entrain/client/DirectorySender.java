@@ -39,7 +39,7 @@ public final class DirectorySender {
   static final String DESCRIPTION = "/api/v1/directory?name=";
   /** Files of a fetched directory that belong to the runs of the cluster, and never go back. */
   private static final Pattern OF_RUNS = Pattern.compile("events\\.jsonl|run\\.json.*");
-  private static final Pattern SHARED_FOLDER = Pattern.compile(folderOf("[0-9a-f]{16}/"));
+  private static final Pattern SHARED_FOLDER = Pattern.compile("files-[0-9a-f]{16}/");
 
   private final ControlClient client;
   private final TransferListener listener;
@@ -159,14 +159,14 @@ public final class DirectorySender {
   }
 
   /**
-   * Returns the name under which the nodes have a file, and sends it if necessary. Its folder is then named after its content, so that it
-   * is sent once for all jobs.
+   * Returns the name under which the nodes have a file, and sends it if necessary. Its folder is then named after its content and its
+   * name, so that it is sent once for all jobs.
    *
    * @param given file on this machine, or else below the root of the nodes
    * @param directory data directory of the job on the nodes, which may have the file
    */
   public String provideFile(String given, String directory) {
-    return held(portable(given), directory).orElseGet(() -> sendFile(given, folderOf(FileTree.fingerprint(Path.of(given))), null));
+    return held(portable(given), directory).orElseGet(() -> sendFile(given, folderOf(given), null));
   }
 
   /** A relative path that was typed on Windows, as nodes of any system read it. */
@@ -174,8 +174,8 @@ public final class DirectorySender {
     return File.separatorChar == '\\' && typed.contains("\\") ? PortablePaths.text(Path.of(typed)) : typed;
   }
 
-  private static String folderOf(String fingerprint) {
-    return "files-" + fingerprint;
+  private static String folderOf(String file) {
+    return "files-" + Sha256.fingerprint(FileTree.fingerprint(Path.of(file)) + lastName(file));
   }
 
   /** The name under which the nodes have a file with the same content. A file that this machine lacks is taken to be theirs. */
@@ -186,7 +186,7 @@ public final class DirectorySender {
     }
     String fingerprint = FileTree.fingerprint(file);
     String name = "/" + lastName(given);
-    return Stream.of(directory + name, given, file.toAbsolutePath().normalize().toString(), folderOf(fingerprint) + name)
+    return Stream.of(directory + name, given, file.toAbsolutePath().normalize().toString(), folderOf(given) + name)
         .filter(there -> describe(there).path("file").asText().equals(fingerprint))
         .findFirst();
   }
