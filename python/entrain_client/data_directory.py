@@ -134,7 +134,8 @@ class Experiment:
         ``wiring``, ``static_wiring``: the plastic and the static weights, in any form that :meth:`init` takes. What is not given is kept,
         as are the weights from feed-forward neurons unless the matrix has their columns. ``restore``: the checkpoint with these weights.
 
-        The new network can be simulated, perturbed and trained further. It has no checkpoint, score or verdict of this one.
+        The new network can be simulated, perturbed and trained further. It has no checkpoint, score or verdict of this one. The same
+        call opens it again; other weights need another directory.
 
         >>> weights = network.plastic_synapses().to_matrix()
         >>> halved = network.rewire("halved", wiring=weights / 2)

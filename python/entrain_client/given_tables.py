@@ -122,7 +122,7 @@ def _column(cells: Any) -> np.ndarray:
     try:
         return np.asarray(cells, dtype=float)
     except (TypeError, ValueError):
-        return np.full(len(cells), np.nan)
+        return np.array(list(map(str, cells)), h5py.string_dtype())
 
 
 def _matrix(post: np.ndarray, pre: np.ndarray, weights: Optional[np.ndarray], shape: Sequence[int]) -> Mapping[str, np.ndarray]:

@@ -19,7 +19,8 @@ class Intracellular:
 
     ``potential`` (trials, time, neurons): the membrane potential, before the reset of a neuron that fires. ``potential_unit``: ``"mV"`` for
     cells whose equations have this unit, and otherwise empty. ``current``: the synaptic current, which the targets are for, in the same
-    form and in their units. It includes neither the external input nor a drive. ``plastic_current``: its part from plastic synapses.
+    form and in their unit: the threshold, or the ``scale.current`` of equations. It includes neither the external input nor a drive.
+    ``plastic_current``: its part from plastic synapses.
 
     ``times_s`` (time): the time of each sample after the alignment event. ``conditions`` (trials): the condition of each trial, in the
     order of their spikes. ``neurons``, ``unit_ids`` (neurons): the indices and the ids of the neurons, in the order of ``record``.

@@ -25,7 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Makes a data directory whose network begins with the changed weights of another one. It appears complete or not at all. */
+/**
+ * Makes a data directory whose network begins with the changed weights of another one. It appears complete or not at all, and the same
+ * request leaves it as it is.
+ */
 public final class RewireJob {
   /** {@code origin}: describes the network whose weights were changed. */
   public record Result(Path directory, String origin, List<Warning> warnings) {}
@@ -38,8 +41,9 @@ public final class RewireJob {
   }
 
   private static Result run(RewireRequest request, Reporter reporter) {
-    Path target = request.directory.toAbsolutePath().normalize();
-    requireNew(request.directory);
+    if (!Files.isDirectory(request.directory) || !Rewiring.isResult(request.directory)) {
+      requireNew(request.directory);
+    }
     Checkpoints.requireUsable(request.original, RestorePoint.ofOption(request.restore));
     ExperimentDirectory original = ExperimentDirectory.open(request.original);
     EdgeList plastic = request.wiring == null ? null : EdgeFile.read(request.wiring);
@@ -49,27 +53,37 @@ public final class RewireJob {
         .restore(experiment, Checkpoints.chosenOrLatest(original, RestorePoint.ofOption(request.restore)));
     Experiment changed = new Rewiring(experiment.withPlasticSynapses(learned.synapses(experiment))).with(plastic, fixed);
     String origin = "the " + Words.network(learned.loop()) + " in " + request.original;
+    if (!Rewiring.isStored(changed, request.directory)) {
+      requireNew(request.directory);
+      write(original, changed, origin, request.directory.toAbsolutePath().normalize(), reporter);
+    }
+    return new Result(request.directory, origin, reporter.warnings());
+  }
 
+  private static void write(ExperimentDirectory original, Experiment changed, String origin, Path target, Reporter reporter) {
     Path workspace = target.resolveSibling("." + target.getFileName() + ".rewiring");
     Directories.create(workspace);
     try (RunLock _ = RunLock.forCommand(workspace, reporter::warn)) {
       Path draft = workspace.resolve("network");
-      Directories.remove(draft);
-      Rewiring.write(original, changed, withParameters(draft, original), origin, ProvenanceFile.writer(provenance(original), target));
-      requireNew(request.directory);
-      RetryingFiles.deleteIfExists(target);
-      RetryingFiles.move(draft, target);
-      AtomicFile.forceDirectory(Directories.of(target));
-    } catch (IOException e) {
-      throw IoFailures.writing(request.directory, e);
+      Directories.remove(draft); // that of a killed process
+      try {
+        Rewiring.write(original, changed, withParameters(draft, original), origin, ProvenanceFile.writer(provenance(original), target));
+        requireNew(target);
+        RetryingFiles.deleteIfExists(target);
+        RetryingFiles.move(draft, target);
+        AtomicFile.forceDirectory(Directories.of(target));
+      } catch (IOException e) {
+        throw IoFailures.writing(target, e);
+      } finally {
+        Directories.remove(draft);
+      }
     }
     Directories.remove(workspace);
-    return new Result(request.directory, origin, reporter.warnings());
   }
 
   private static void requireNew(Path directory) {
     if (Files.exists(directory) && !(Files.isDirectory(directory) && NewParameterFile.isEmpty(directory))) {
-      throw new ConfigException(directory + ": exists, and is not replaced; give a new directory");
+      throw new ConfigException(directory + ": has other contents, and is not replaced; give a new directory");
     }
   }
 

@@ -93,6 +93,15 @@ class RewireJobTest {
   }
 
   @Test
+  void shouldLeaveItsResultAsItIsIfTheRequestIsRepeated() throws IOException {
+    Path original = original("");
+    Path mine = Files.createFile(rewire(original, "--wiring", "1,2,0.5\n").resolve("notes.txt"));
+    rewire(original, "--wiring", "1,2,0.5\n");
+    assertThatThrownBy(() -> rewire(original, "--wiring", "1,2,0.25\n")).hasMessageContaining("is not replaced");
+    assertThat(mine).exists();
+  }
+
+  @Test
   void shouldBeRefusedByASweepUntilItIsInitialisedAgain() throws IOException {
     Path changed = rewire(original(""), "--wiring", "1,2,0.5\n");
     assertThatThrownBy(() -> SweepJob.run(populateCommand(new SweepRequest(), changed.toString(), "--seeds=2"), CONTEXT))

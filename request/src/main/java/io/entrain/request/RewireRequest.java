@@ -19,7 +19,7 @@ public final class RewireRequest extends Request {
   @Parameters(index = "0", paramLabel = "DIR", description = "Data directory of the original.")
   public Path original;
 
-  @Parameters(index = "1", paramLabel = "NEW", description = "Data directory of the new network, which must not exist yet.")
+  @Parameters(index = "1", paramLabel = "NEW", description = "Data directory of the new network; it is never replaced.")
   public Path directory;
 
   @Option(

@@ -1,16 +1,23 @@
 package io.entrain.training.experiment;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
+import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
+import io.entrain.files.Sha256;
 import io.entrain.network.EdgeList;
 import io.entrain.network.ListedWiring;
 import io.entrain.network.NetworkGenerator;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseRow;
 import io.entrain.network.SynapseTable;
+import io.entrain.training.checkpoint.ExperimentDigest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -21,10 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives a network other weights, and stores it as a new one that begins with them. */
 public final class Rewiring {
-  /** Says where the weights of a directory come from. It counts until the directory is initialised again. */
+  /** Says where the weights of a directory come from. It counts as long as the directory begins with these weights. */
   private static final String FILE = "rewired.json";
 
-  private static final String EXPERIMENT = "experiment";
+  private static final String NETWORK = "network";
+  private static final String WEIGHTS = "weights";
   private static final double[] NO_DEFAULTS = {};
 
   private final Experiment original;
@@ -124,15 +132,38 @@ public final class Rewiring {
       }
       otherFiles.accept(files);
     });
-    String identity = ExperimentIdentity.readOrCreate(target.path()).toString();
-    AtomicFile.writeText(
-        target.path().resolve(FILE), ChecksummedJson.render(ChecksummedJson.object().put(EXPERIMENT, identity).put("origin", origin)));
+    ObjectNode json = ChecksummedJson.object().put("origin", origin).put(NETWORK, checksum(changed)).put(WEIGHTS, checksum(target.path()));
+    AtomicFile.writeText(target.path().resolve(FILE), ChecksummedJson.render(json));
+  }
+
+  private static String checksum(Experiment experiment) {
+    long ofWeights = ExperimentDigest.ofRow(0, 0, experiment.model().plasticSynapses().weights()); // the other digest leaves them out
+    return Sha256.fingerprint(experiment.config().digest() + experiment.digest() + ofWeights);
+  }
+
+  /** That of the files with the initial weights. */
+  private static String checksum(Path directory) {
+    Path fixed = directory.resolve(ExperimentFiles.STATIC_WEIGHTS);
+    Path plastic = directory.resolve(ExperimentFiles.PLASTIC_WEIGHTS);
+    try {
+      return (Files.exists(fixed) ? Sha256.fingerprint(fixed) : "") + (Files.exists(plastic) ? Sha256.fingerprint(plastic) : "");
+    } catch (IOException e) {
+      throw IoFailures.reading(directory, e);
+    }
+  }
+
+  private static Optional<JsonFields> description(Path directory) {
+    return ChecksummedJson.read(directory.resolve(FILE)).filter(json -> json.text(WEIGHTS).equals(checksum(directory)));
+  }
+
+  /** Whether {@link #write} has stored this experiment in a directory. It may have been trained since. */
+  public static boolean isStored(Experiment changed, Path directory) {
+    return description(directory).filter(json -> json.text(NETWORK).equals(checksum(changed))).isPresent();
   }
 
   /** Whether the initial weights in a directory are the changed ones of another network. */
   public static boolean isResult(Path directory) {
-    return ChecksummedJson.read(directory.resolve(FILE))
-        .filter(json -> ExperimentIdentity.read(directory).map(Object::toString).equals(Optional.of(json.text(EXPERIMENT)))).isPresent();
+    return description(directory).isPresent();
   }
 
   /**
