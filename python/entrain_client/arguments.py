@@ -49,7 +49,7 @@ def rows(name: str, given: Neurons, recording: object = None, directory: Optiona
     if given is None or isinstance(given, str):
         return given
     if not np.iterable(given):
-        raise TypeError(f"{name}: takes a filter expression, a Boolean mask, ids or indices, not a value of the type {type(given).__name__}")
+        raise TypeError(f"{name}: takes a filter expression, a Boolean mask, ids or indices, which this {type(given).__name__} is not")
     known = _units_of(recording) or (alignment.Alignment() if directory is None else alignment.of(directory))
     if known.ids is not None:
         return f"rows {_listed(name, units.indices(name, given, known.ids, known.names))} of {len(known.ids)}"

@@ -46,7 +46,7 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
     with contextlib.ExitStack() as saved:
         if contents and not directory.exists():
             directory.mkdir(parents=True)
-            saved.callback(lambda: any(directory.iterdir()) or directory.rmdir())
+            saved.callback(lambda: None if any(directory.iterdir()) else directory.rmdir())
         for name, content in contents.items():
             saved.enter_context(_saved(files[name], content))
             passed[name] = f"{files[name]}:/table" if name in _VECTORS else files[name]
@@ -141,7 +141,8 @@ def _ids(name: str, options: Mapping[str, Any], network: Path) -> Tuple[np.ndarr
 
 def _by_ids(name: str, post: Any, pre: Any, weights: np.ndarray, ids: np.ndarray, inputs: int) -> Mapping[str, np.ndarray]:
     known = [*ids.tolist(), *(f"input {number}" for number in range(inputs))]
-    rows, columns = (np.array(units._positions(each, known, f"{name}: the network has no neurons with the ids"), int) for each in (post, pre))
+    refusal = f"{name}: the network has no neurons with the ids"
+    rows, columns = (np.array(units._positions(each, known, refusal), int) for each in (post, pre))
     return _matrix(rows, columns, weights, (len(ids), len(known) if columns.max(initial=0) >= len(ids) else len(ids)))
 
 

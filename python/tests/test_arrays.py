@@ -81,7 +81,7 @@ class SourcesTest(WithNetworks):
         given = self.network(**{**arrays, "rates": pd.DataFrame(arrays["rates"]), "sigma": arrays["sigma"].tolist()})
         with h5py.File(self.folder / "all.h5", "w") as file:
             file.update(arrays)
-        files = {name: f"{self.folder}/all.h5:/{name}" for name in arrays}
+        files: Dict[str, Any] = {name: f"{self.folder}/all.h5:/{name}" for name in arrays}
         read = self.network("read", **{**files, "rates": self.folder / "all.h5"}, dataset="rates")
         np.testing.assert_array_equal(given.targets(), read.targets())
         self.assert_same_spikes(given, read)
@@ -99,7 +99,8 @@ class SourcesTest(WithNetworks):
             self.network(wiring=self.weights()[:8, :8])
         weights = self.weights()
         weights[2, 5] = np.nan
-        self.assertRaisesRegex(entrain.EntrainError, r"^static_wiring: the element \[2, 5\] has the weight NaN", self.network, static_wiring=weights)
+        with self.assertRaisesRegex(entrain.EntrainError, r"^static_wiring: the element \[2, 5\] has the weight NaN"):
+            self.network(static_wiring=weights)
         self.assertEqual(list(self.folder.glob("network/*given*")), [])
 
     def test_should_raise_a_type_error_for_anything_else(self) -> None:

@@ -88,8 +88,8 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
               CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
-              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class, ExportRequest.class, ImportRequest.class,
-              ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
+              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class, ExportRequest.class,
+              ImportRequest.class, ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),
           new Group(

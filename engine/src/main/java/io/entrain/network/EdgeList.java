@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param shape that of the matrix whose elements these are; null: they are only a list
  */
 public record EdgeList(String file, int[] from, int[] to, double @Nullable [] weights, int @Nullable [] lines, @Nullable Shape shape) {
-  /** A matrix has a row for each postsynaptic neuron, and a column for each presynaptic one, perhaps followed by the feed-forward neurons. */
+  /** Rows are postsynaptic neurons. Columns are presynaptic ones, which the feed-forward neurons may follow. */
   public record Shape(int rows, int columns) {}
 
   public EdgeList(String file, int[] from, int[] to, double @Nullable [] weights, int @Nullable [] lines) {

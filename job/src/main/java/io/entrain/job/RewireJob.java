@@ -97,6 +97,7 @@ public final class RewireJob {
   /** The new network has the targets of the original, but no selected checkpoint, and so no score. */
   private static Provenance provenance(ExperimentDirectory original) {
     Provenance known = ProvenanceFile.read(original.path());
-    return new Provenance(null, null, known.sources(), known.recording(), known.heldOutFold(), known.fit(), known.pilotRun(), null, null, null);
+    return new Provenance(
+        null, null, known.sources(), known.recording(), known.heldOutFold(), known.fit(), known.pilotRun(), null, null, null);
   }
 }

@@ -37,7 +37,8 @@ class RewireJobTest {
 
   private Path rewire(Path original, String option, String synapses) throws IOException {
     Path file = Files.writeString(folder.resolve("synapses.csv"), "from,to,weight\n" + synapses);
-    RewireRequest request = populateCommand(new RewireRequest(), original.toString(), folder.resolve("new").toString(), option + "=" + file);
+    RewireRequest request =
+        populateCommand(new RewireRequest(), original.toString(), folder.resolve("new").toString(), option + "=" + file);
     return RewireJob.run(request, CONTEXT).directory();
   }
 

@@ -247,7 +247,8 @@ public final class PerturbationRunner {
     total += DRAWS * trials * experiment.tasks().size();
     List<RecoveryMeter.Draw> draws = new ArrayList<>();
     for (int draw = 0; draw < DRAWS; draw++) {
-      Change change = new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), Map.of(), config), null);
+      Change change =
+          new Change(List.of(), perturbation.of(perturbation.randomNeurons(draw, neurons, config.seed()), Map.of(), config), null);
       int first = draw % (options.trials() / trials) * trials;
       draws.add(new RecoveryMeter.Draw(first, byTask(simulate(intact, List.of(bins), first, trials, change, null), 0)));
     }
@@ -266,7 +267,8 @@ public final class PerturbationRunner {
 
   /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
   private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {
-    Change change = new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config), intracellular);
+    Change change =
+        new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config), intracellular);
     SpikeFormat format = options.spikes();
     if (format == null) {
       return respond(network, bins, change, null);

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param columns the column of each neuron in the pattern of a drive; empty if there is no pattern
  */
 record PlannedPerturbation(
-    PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last, int[] columns) {
+    PerturbationChoice choice, BitSet neurons, Optional<SynapseCut> cut, Optional<ChangedInputs> inputs, int first, int last,
+    int[] columns) {
   /** The default of {@code stim_off}. */
   private static final double MAX_REST_MS = 1000;
 

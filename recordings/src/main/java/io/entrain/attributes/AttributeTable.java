@@ -24,7 +24,8 @@ public final class AttributeTable implements Condition.Columns {
   private static final Pattern MISSING = Pattern.compile("|nan|#?n/?a|<na>|null|none|-", Pattern.CASE_INSENSITIVE);
 
   /** A choice of rows by their numbers from 1, perhaps with the number of all rows, such as {@code rows 1:16,20 of 200}. */
-  private static final Pattern ROWS = Pattern.compile("rows (\\d{1,9}+(?::\\d{1,9}+)?+(?:,\\d{1,9}+(?::\\d{1,9}+)?+)*+)(?: of (\\d{1,9}))?");
+  private static final Pattern ROWS =
+      Pattern.compile("rows (\\d{1,9}+(?::\\d{1,9}+)?+(?:,\\d{1,9}+(?::\\d{1,9}+)?+)*+)(?: of (\\d{1,9}))?");
 
   private final int rows;
   private final Map<String, String[]> columns;

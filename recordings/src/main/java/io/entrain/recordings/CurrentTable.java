@@ -37,7 +37,8 @@ public record CurrentTable(String what, double[][][] values) {
       if (shape.length > 3 || count == 0) {
         throw new DataFileException(path, found, "must be (neurons), (time, neurons) or (conditions, time, neurons)");
       } else if (count > MAX_VALUES) {
-        throw new DataFileException(path, found, "must have at most " + MAX_VALUES + " values; give fewer rows, each of which lasts longer");
+        throw new DataFileException(
+            path, found, "must have at most " + MAX_VALUES + " values; give fewer rows, each of which lasts longer");
       }
       table.requirePlausible((long) count);
       int rows = shape.length < 2 ? 1 : (int) shape[shape.length - 2];

@@ -62,7 +62,8 @@ public final class Rewiring {
 
   private SynapseTable staticSynapses(EdgeList edges) {
     if (original.model().staticSynapses() == null) {
-      throw new ConfigException("`static_wiring`: the network has no static synapses, because K = 0; change the plastic ones with `wiring`");
+      throw new ConfigException(
+          "`static_wiring`: the network has no static synapses, because K = 0; change the plastic ones with `wiring`");
     }
     return generator.drawStatic(edges.file(), ListedWiring.fixed(asMatrix(edges, 0), population, NO_DEFAULTS)::fill, all);
   }
@@ -174,7 +175,8 @@ public final class Rewiring {
   public static void refuseResult(Path directory, String job) {
     if (isResult(directory)) {
       throw new ConfigException(
-          "%s: has the changed weights of another network, which a %s cannot begin with; train, test or perturb it".formatted(directory, job));
+          "%s: has the changed weights of another network, which a %s cannot begin with; train, test or perturb it"
+              .formatted(directory, job));
     }
   }
 }

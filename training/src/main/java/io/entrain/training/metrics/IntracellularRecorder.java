@@ -72,7 +72,7 @@ public final class IntracellularRecorder {
     rows = (time.steps() - time.stimOffStep()) / interval;
     if ((double) trials * tasks * rows * neurons.length > MAX_SAMPLES) {
       throw new ConfigException(
-          "`record`: %d trials x %d times x %d neurons: must be at most %d samples; choose fewer trials or neurons, or a longer `record_every`"
+          "`record`: %d trials x %d times x %d neurons: must be at most %d samples; choose fewer, or a longer `record_every`"
               .formatted((long) trials * tasks, rows, neurons.length, MAX_SAMPLES));
     }
     samples = new float[QUANTITIES.size()][trials * tasks][rows * neurons.length];
