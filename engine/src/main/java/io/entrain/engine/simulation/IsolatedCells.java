@@ -6,9 +6,12 @@ import io.entrain.cell.SelectedNeurons;
 import io.entrain.config.NoiseModel;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatNoiseKernel;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
+import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
+import io.entrain.random.DrawSequence;
 import io.entrain.random.NormalTable;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
@@ -18,22 +21,26 @@ final class IsolatedCells {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   private final int size;
-  private final double dtMs;
+  private final InputNoise noise;
   private final FloatCells cells;
-  private final FloatSynapticCurrents noSynapses;
+  private final FloatSynapticCurrents currents;
   private final NeuronBlock[] blocks;
   private final float[] external;
   private final int[] fired;
   private int step;
 
   /** {@code neurons} may repeat. {@code z}: a standard normal number for the initial potential of each. */
-  IsolatedCells(NeuronConstants network, int[] neurons, double[] z) {
+  IsolatedCells(NeuronConstants network, int[] neurons, InputNoise noise, double[] z) {
     NeuronConstants constants = SelectedNeurons.of(network, neurons);
     size = neurons.length;
-    dtMs = constants.synapses().dtMs();
+    this.noise = noise;
     NeuronRange range = new NeuronRange(0, size);
     cells = FloatCells.of(constants, range);
-    noSynapses = new FloatSynapticCurrents(constants.synapses(), range, false);
+    SynapseConstants own = constants.synapses();
+    currents = new FloatSynapticCurrents(
+        new SynapseConstants(own.dtMs(), 1, noise.synapticMs(), noise.synapticMs(), own.tauPlasMs(), own.externalInput()), range,
+        noise.model() == NoiseModel.CURRENT);
+    currents.balanced = noise.synaptic() > 0;
     blocks = NeuronBlock.of(range);
     external = new FloatNeuronArrays(range).zeros();
     fired = new int[range.paddedSize()];
@@ -59,19 +66,30 @@ final class IsolatedCells {
     return digests;
   }
 
-  /** Gives each neuron a mean input and its own noise, and returns the number of its spikes after {@code settlingSteps}. */
-  int[] spikeCounts(double[] inputs, InputNoise noise, RandomStream stream, int trial, int settlingSteps, int countedSteps) {
-    NormalTable table = new NormalTable(stream, trial, 0, 2 * size);
-    float[] normals = new float[2 * size];
-    float[] means = new float[size];
-    for (int i = 0; i < size; i++) {
-      means[i] = (float) inputs[i];
-    }
-    float[] synaptic = new float[size];
+  /**
+   * Gives each neuron a mean input and its own noise, and returns the number of its spikes after {@code settlingSteps}. Synaptic noise is a
+   * random charge in each step. The number of neurons must be a multiple of 16, and at most {@link NormalTable#GROUP}.
+   *
+   * @param places chooses the normal numbers of each step from their table
+   */
+  int[] spikeCounts(double[] inputs, DrawSequence places, int settlingSteps, int countedSteps) {
+    FloatNeuronArrays arrays = new FloatNeuronArrays(currents.range);
+    System.arraycopy(arrays.of(i -> inputs[i]), 0, external, 0, external.length);
+    double decay = 1 + currents.leakE;
+    float[] charge = arrays.of(_ -> noise.synaptic() * noise.synapticMs() * Math.sqrt(1 - decay * decay));
+    float[] white = arrays.of(_ -> noise.white());
+    float[] normals = NormalTable.floatNumbers();
+    FloatNoiseKernel kernel = FloatNoiseKernel.create();
     int[] counts = new int[size];
     while (step < settlingSteps + countedSteps) {
-      table.draw(step, normals);
-      addNoise(noise, normals, means, synaptic);
+      int place = places.nextInt() & (NormalTable.SIZE - 1);
+      switch (noise.model()) {
+        case VOLTAGE -> kernel.add(white, normals, place, cells.potentials(), BEGIN, size);
+        case CURRENT -> kernel.set(white, normals, place, currents.noise, BEGIN, size);
+      }
+      if (currents.balanced) {
+        kernel.set(charge, normals, places.nextInt() & (NormalTable.SIZE - 1), currents.inE[0], BEGIN, size);
+      }
       int count = advance();
       for (int spike = 0; step > settlingSteps && spike < count; spike++) {
         counts[fired[spike]]++;
@@ -80,26 +98,12 @@ final class IsolatedCells {
     return counts;
   }
 
-  /** Sets the inputs of a step. The {@code synaptic} currents are modified: they are Ornstein-Uhlenbeck processes with Euler steps. */
-  private void addNoise(InputNoise noise, float[] normals, float[] means, float[] synaptic) {
-    float decay = (float) Math.max(0, 1 - dtMs / noise.synapticMs());
-    float innovation = (float) (noise.synaptic() * Math.sqrt(1 - decay * decay));
-    float ofVoltage = noise.model() == NoiseModel.VOLTAGE ? (float) noise.white() : 0;
-    float ofCurrent = noise.model() == NoiseModel.CURRENT ? (float) noise.white() : 0;
-    float[] potentials = cells.potentials();
-    for (int i = 0; i < size; i++) {
-      synaptic[i] = decay * synaptic[i] + innovation * normals[size + i];
-      potentials[BEGIN + i] += ofVoltage * normals[i];
-      external[BEGIN + i] = means[i] + synaptic[i] + ofCurrent * normals[i];
-    }
-  }
-
   /** Simulates a step, and returns the number of neurons in {@link #fired}. */
   private int advance() {
     step++;
     int count = 0;
     for (NeuronBlock block : blocks) {
-      count = cells.advance(noSynapses, block, external, step, fired, count);
+      count = cells.advance(currents, block, external, step, fired, count);
     }
     cells.reset(step, fired, count);
     return count;

@@ -44,10 +44,11 @@ public final class SimulatedTransfers {
    * @throws ConfigException if no input makes a neuron fire, or none silences it
    */
   public static SimulatedTransfer[] of(NeuronConstants network, int[] neurons, IntFunction<InputNoise> noise, TimeConfig time, long seed) {
-    double[] probe = new TransferMeasurement(network, neurons[0], noise.apply(neurons[0]), time, seed).measure(1).inputs();
+    InputNoise first = noise.apply(neurons[0]);
+    double[] probe = new TransferMeasurement(network, neurons[0], first, time, seed).measure(1).inputs();
     double[] z = new double[neurons.length];
     Arrays.fill(z, 0.5);
-    long[] responses = new IsolatedCells(network, neurons, z).responseDigests(probe, (int) Math.ceil(PROBE_MS / time.dtMs()));
+    long[] responses = new IsolatedCells(network, neurons, first, z).responseDigests(probe, (int) Math.ceil(PROBE_MS / time.dtMs()));
     Map<Kind, List<Integer>> kinds = new LinkedHashMap<>();
     for (int i = 0; i < neurons.length; i++) {
       InputNoise own = noise.apply(neurons[i]);

@@ -151,8 +151,8 @@ final class TransferMeasurement {
     int first = usedTrials;
     usedTrials += trials;
     List<int[]> counts = Parallel.map(
-        trials, trial -> new IsolatedCells(network, copies, stream.firstNormals(0, COPIES, first + trial))
-            .spikeCounts(inputs, noise, stream, first + trial, settlingSteps, countedSteps));
+        trials, trial -> new IsolatedCells(network, copies, noise, stream.normals(0, first + trial, COPIES))
+            .spikeCounts(inputs, stream.sequence(1, first + trial), settlingSteps, countedSteps));
     double seconds = trials * (countedSteps * time.dtMs() / 1000);
     // A whole number of spikes can exceed the rate that the refractory period permits.
     double limitHz = 1000 / ((network.refractorySteps() + 1) * time.dtMs());
