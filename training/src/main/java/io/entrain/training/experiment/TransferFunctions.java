@@ -18,12 +18,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the transfer function of each neuron of a network: Ricciardi's formula where it holds, and a simulation otherwise. */
 public final class TransferFunctions {
+  /** With steps that are a larger fraction of the membrane time constant, the formula is off by a tenth or more. */
+  private static final double MAX_STEP_FRACTION = 0.2;
+
+  /** The membrane time constant for which {@link RicciardiTransfer#sigmaOfCurrent} is made. */
+  private static final double TAU_OF_MEASURED_SIGMA_MS = 10;
+
   private TransferFunctions() {}
 
-  /** Whether the formula is used. With static synapses, it has one sigma for all neurons, so both populations must be alike. */
+  /** Whether recorded rates are converted with the formula. */
   static boolean haveFormula(ExperimentConfig config) {
-    return config.dynamics().cell() instanceof LifConfig cell
-        && (config.dynamics().synapses().k() == 0 || (cell.tauMemeMs() == cell.tauMemiMs() && cell.threshe() == cell.threshi()));
+    return config.dynamics().cell() instanceof LifConfig cell && cell.tauMemeMs() == cell.tauMemiMs() && cell.threshe() == cell.threshi()
+        && config.time().dtMs() <= MAX_STEP_FRACTION * cell.tauMemeMs()
+        && (config.dynamics().synapses().k() == 0 || cell.tauMemeMs() == TAU_OF_MEASURED_SIGMA_MS);
   }
 
   /** Those of a network without static synapses, whose only noise is {@code sig}. */
