@@ -36,7 +36,7 @@ public final class InitOptions {
     return new InitOptions(names(files), List.of());
   }
 
-  /** Recorded firing rates (Hz) are converted to target currents with which the cells have them. Files as for {@link #currents}. */
+  /** Recorded firing rates (Hz) become the target currents with which the cells have them. Files as for {@link #currents}. */
   public static InitOptions rates(Path... files) {
     return new InitOptions(List.of(), names(files));
   }

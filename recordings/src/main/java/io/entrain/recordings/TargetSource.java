@@ -51,7 +51,7 @@ public record TargetSource(
     record Currents() implements Activity {}
 
     /**
-     * Firing rates (Hz), which are converted to currents by Ricciardi's formula.
+     * Firing rates (Hz), which are converted to currents by the transfer functions of the cells.
      *
      * @param sigma standard deviation of the input
      * @param subtractExternalInput whether the constant external input X_bal is subtracted from the currents
@@ -59,7 +59,7 @@ public record TargetSource(
     record Rates(Sigma sigma, boolean subtractExternalInput) implements Activity {}
   }
 
-  /** Where sigma of Ricciardi's formula comes from. */
+  /** Where the strength of the noise in the transfer functions comes from. */
   public sealed interface Sigma {
     /** From the initial pass if K > 0, otherwise from the noise {@code sig}. */
     record Measured() implements Sigma {}
