@@ -131,7 +131,7 @@ public final class PerturbJob {
     for (Path folder : folders) {
       for (PerturbationChoice choice : choices) {
         check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
-        if (request.intracellular.choice() != null) {
+        if (request.intracellular.record != null) {
           check.require(PerturbationResultsFile.folder(folder, choice), IntracellularRecorder.FILES);
         }
         if (request.spikes != null) {
@@ -165,7 +165,7 @@ public final class PerturbJob {
     PerturbationOptions options = new PerturbationOptions(
         request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
         reporter.context().parallelism(),
-        spikes, request.seed, request.saveIn, request.intracellular.choice());
+        spikes, request.seed, request.saveIn, TestJob.sampled(request.intracellular));
     Path folder = folderOf(request);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);

@@ -6,7 +6,9 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;
+import io.entrain.request.OptionConverters;
 import io.entrain.request.TestRequest;
 import io.entrain.result.Document;
 import io.entrain.training.TestOptions;
@@ -59,7 +61,7 @@ public final class TestJob {
     TestOptions.SpikeOutput spikes = request.spikes == null ? null : new TestOptions.SpikeOutput(indices(request.spikes), format);
     TestOptions options = new TestOptions(
         request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling,
-        request.intracellular.choice());
+        sampled(request.intracellular));
     Path named = Objects.requireNonNullElse(request.saveIn, request.directory);
     OutputCheck check = checkOfFolder(request.directory, named, reporter);
     check.require(named, ResultFiles.TEST, ResultFiles.TEST_FIGURES);
@@ -92,6 +94,16 @@ public final class TestJob {
   /** The neurons of an option, counted from 0; null if it is not given, or if it is {@code all}. */
   private static int @Nullable [] indices(@Nullable String neurons) {
     return neurons == null || neurons.equals("all") ? null : NeuronList.parse("", neurons);
+  }
+
+  /** The potentials and currents that are to be recorded; null: none. */
+  static IntracellularRecorder.@Nullable Choice sampled(IntracellularOptions options) {
+    String every = options.recordEvery;
+    Double everyMs = every == null ? null : (Double) (1000 * OptionConverters.Seconds.parse("`record_every`: ", every));
+    if (options.record == null && everyMs != null) {
+      throw new ConfigException("`record_every`: needs `record`, which chooses the neurons");
+    }
+    return options.record == null ? null : new IntracellularRecorder.Choice(NeuronList.parse("`record`: ", options.record), everyMs);
   }
 
   /** The check for the folder that gets the trials of a network. Refuses the data directory of another network. */

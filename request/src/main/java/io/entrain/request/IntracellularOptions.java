@@ -1,7 +1,6 @@
 package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.entrain.config.ConfigException;
 import io.entrain.training.metrics.IntracellularRecorder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,17 +19,4 @@ public final class IntracellularOptions extends OptionGroup {
 
   @Option(names = "--record-every", paramLabel = "T", description = "Time between two of these samples, such as 1ms (default: dt).")
   public @Nullable String recordEvery;
-
-  /**
-   * What is to be recorded; null: nothing.
-   *
-   * @throws ConfigException if a value is invalid
-   */
-  public IntracellularRecorder.@Nullable Choice choice() {
-    Double everyMs = recordEvery == null ? null : (Double) (1000 * OptionConverters.Seconds.parse("`record_every`: ", recordEvery));
-    if (record == null && everyMs != null) {
-      throw new ConfigException("`record_every`: needs `record`, which chooses the neurons");
-    }
-    return record == null ? null : new IntracellularRecorder.Choice(NeuronList.parse("`record`: ", record), everyMs);
-  }
 }
