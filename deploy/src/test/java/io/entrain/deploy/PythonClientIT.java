@@ -75,7 +75,7 @@ class PythonClientIT {
         "ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION, "PYTHONPATH", folder.resolve("python") + ":" + TESTS);
     String output = run(
         environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
-        "test_pooling", "test_stimulations", "test_arrays");
+        "test_pooling", "test_stimulations", "test_arrays", "test_cells");
     assertThat(output).endsWith("OK\n");
   }
 
