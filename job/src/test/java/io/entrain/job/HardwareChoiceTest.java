@@ -2,7 +2,6 @@ package io.entrain.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.simulation.Backend;
