@@ -22,8 +22,8 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
     ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
     of the parameter list. A block, such as the equations of ``cell_model``, is a dictionary.
 
-    A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init`` creates one with default
-    parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
+    A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init`` creates one with
+    default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
     """
     directory = Path(directory)
     if directory.is_file():

@@ -73,10 +73,10 @@ class EquationCellsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-          "0 | 1 | state.v = z, step = \"dv/dt = (I - v)/(10 ms)\", threshold = \"v > 1\", reset = \"v = 0\"",
-          "0 | 1 | state.v = z, step = \"gap = I - v; v += gap*dt/(10 ms)\", threshold = \"1 < v and v > -5 or v > 9\", reset = \"v *= 0\"",
-          "-70 | 20 | state.v = \"-70 mV + z*20 mV\", step = \"dv/dt = (10 nS*(-70 mV - v) + I)/(0.1 nF)\", threshold = \"v > -50 mV\", "
-              + "reset = \"v = -70 mV\", scale { potential = 20 mV, current = 0.2 nA }"
+        "0 | 1 | state.v = z, step = \"dv/dt = (I - v)/(10 ms)\", threshold = \"v > 1\", reset = \"v = 0\"",
+        "0 | 1 | state.v = z, step = \"gap = I - v; v += gap*dt/(10 ms)\", threshold = \"1 < v and v > -5 or v > 9\", reset = \"v *= 0\"",
+        "-70 | 20 | state.v = \"-70 mV + z*20 mV\", step = \"dv/dt = (10 nS*(-70 mV - v) + I)/(0.1 nF)\", threshold = \"v > -50 mV\", "
+            + "reset = \"v = -70 mV\", scale { potential = 20 mV, current = 0.2 nA }"
       })
   void shouldFireLikeTheBuiltInLeakyCell(double rest, double scale, String model) {
     NeuronRange range = new NeuronRange(0, NEURONS);
@@ -84,7 +84,8 @@ class EquationCellsTest {
     Trial actual = simulate(constants(model), range, 40);
     assertThat(expected.spikes()).hasSizeGreaterThan(4 * NEURONS);
     assertThat(actual.spikes()).isEqualTo(expected.spikes());
-    assertThat(actual.potentials()).containsExactly(Arrays.stream(expected.potentials()).map(v -> rest + scale * v).toArray(), within(1e-9));
+    assertThat(actual.potentials())
+        .containsExactly(Arrays.stream(expected.potentials()).map(v -> rest + scale * v).toArray(), within(1e-9));
   }
 
   @Test
@@ -107,7 +108,8 @@ class EquationCellsTest {
   @ParameterizedTest
   @CsvSource({"n += 1, n >= 5, 10", "n += not_refractory, n >= 5, 12", "n += 1, n > 5, 12", "n += 1, n > 0, 4"})
   void shouldHoldOnlyThePotentialInTheRefractoryPeriod(String counting, String threshold, int secondSpike) {
-    String model = "state { v = 0, n = 0 }, step = [\"v = I\", \"%s\"], threshold = \"%s\", reset = \"n = 0\"".formatted(counting, threshold);
+    String model =
+        "state { v = 0, n = 0 }, step = [\"v = I\", \"%s\"], threshold = \"%s\", reset = \"n = 0\"".formatted(counting, threshold);
     assertThat(simulate(constants(model), new NeuronRange(0, 1), 15).spikes().get(1).getFirst()).isEqualTo(secondSpike);
   }
 

@@ -74,7 +74,8 @@ final class CellBlock {
       if (!NAME.matcher(name).matches() || RESERVED.contains(name)) {
         at(key, block, name);
         throw new ValueException(
-            RESERVED.contains(name) ? name + " has a meaning of its own; choose another name"
+            RESERVED.contains(name)
+                ? name + " has a meaning of its own; choose another name"
                 : "a name has at most 40 letters, digits and underscores, and begins with no digit");
       }
     }

@@ -62,7 +62,7 @@ final class EquationReader implements Expression.Scope {
   /** Whether the user has chosen such a model, or has tried to. */
   static boolean isChosen(Evaluator evaluator) {
     ConfigValue value = evaluator.provenance().value(KEY);
-    return value instanceof ConfigObject || value.unwrapped() instanceof String name && name.equals(EquationCellConfig.NAME);
+    return value instanceof ConfigObject || EquationCellConfig.NAME.equals(value.unwrapped());
   }
 
   /** Records the first problem, because later ones usually follow from it, and then returns {@code lif}. */

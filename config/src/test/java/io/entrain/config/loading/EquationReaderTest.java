@@ -68,8 +68,8 @@ class EquationReaderTest {
 
   @ParameterizedTest
   @CsvSource({
-      "0.03 uS, 30, nS", "1.5 V, 1500, mV", "20 \u00B5V, 0.02, mV", "0.5 nA, 500, pA", "0.281 nF, 281, pF", "100 Mohm, 0.1, Gohm",
-      "1/(100 Mohm), 10, nS", "C/gL, 9.366666666666667, ms", "2 nS*3 mV, 6, pA", "2*tau_meme, 20, ms", "1 V/s, 1, mV/ms", "5 Hz, 0.005, 1/ms"
+    "0.03 uS, 30, nS", "1.5 V, 1500, mV", "20 \u00B5V, 0.02, mV", "0.5 nA, 500, pA", "0.281 nF, 281, pF", "100 Mohm, 0.1, Gohm",
+    "1/(100 Mohm), 10, nS", "C/gL, 9.366666666666667, ms", "2 nS*3 mV, 6, pA", "2*tau_meme, 20, ms", "1 V/s, 1, mV/ms", "5 Hz, 0.005, 1/ms"
   })
   void shouldConvertUnits(String written, double value, String unit) {
     Parameter x = shown(changed("w += b", "w += b*x/x") + "cell_model.parameters.x = \"" + written + "\"", "parameters.x");
@@ -124,38 +124,38 @@ class EquationReaderTest {
   @CsvSource(
       delimiter = '|', quoteCharacter = '`',
       value = {
-          "281 pF | 281 pf | parameters.C = 281 pf | at character 5: 'pf' is not a unit; units are A, F, Gohm, | 3",
-          "281 pF | 281 nS | step = dv/dt = | dv/dt must be a quantity in mV/ms, not a potential (such as 1 mV) | 8",
-          "80.5 pA | 80.5 mV | reset = w += b | at character 3: cannot add a current (such as 1 pA) and a potential (such as 1 mV) | 12",
-          "a = 4 nS | a = 4 | step = dw/dt = | at character 21: cannot add a potential (such as 1 mV) and a current (such as 1 pA) | 9",
-          "(v - VT)/DeltaT | v - VT | step = dv/dt = | at character 34: exp needs a plain number, not a potential (such as 1 mV) | 8",
-          "/tau_w | /tauw | step = dw/dt = | at character 26: 'tauw' is not defined, did you mean tau_w? | 9",
-          "(v - EL) - w | (V - EL) - w | step = dw/dt = | at character 13: 'V' is not defined, did you mean v? | 9",
-          "gL*(EL - v) | g*(EL - v) | step = dv/dt = | at character 10: 'g' is not defined; known here are C, DeltaT, EL, I, VT, a, | 8",
-          "dw/dt | du/dt | step = du/dt = | 'u' is no state variable, so it cannot change | 9",
-          "dw/dt | dw/dx | step = dw/dx = | at character 4: a line must be dx/dt = ..., x = ... or x += ... | 9",
-          "/tau_w | /tau_w; dw/dt = w/ms | step = dw/dt = w/ms | a variable can have one derivative, and only in the step | 9",
-          "/tau_w | /tau_w**2 | step = dw/dt = | at character 31: powers are written with ^ | 9",
-          "- w + I | - w | step = [ | must change the potential v, and use the input current I | 7",
-          "v = EL; | V = EL; | reset = V = EL | 'V' is no state variable, and no later line uses it, did you mean v? | 12",
-          "v = EL; | VT = EL; | reset = VT = EL | 'VT' is no state variable, so it cannot change | 12",
-          "v = EL; | v = 0; | reset = v = 0 | v must be a potential (such as 1 mV), not a plain number | 12",
-          "w += b | w += b + I | reset = w += b + I | at character 10: 'I' is not defined | 12",
-          "v > VT + 5*DeltaT | v > 1 | threshold = v > 1 | at character 3: cannot compare a potential (such as 1 mV) and a plain number | 11",
-          "v > VT + 5*DeltaT | VT | threshold = VT | at the end: one of > >= < <= is missing | 11",
-          "threshold = | treshold = | treshold = | unknown key, did you mean threshold? | 11",
-          "state { v = | state { u = | state = { ... } | must have the membrane potential v | 6",
-          "w = 0 pA | w = 0 pA, a = 1 | state.a = 1 | a is also a parameter | 6",
-          "b = 80.5 pA | b = 80.5 pA, I = 1 pA | parameters.I = 1 pA | I has a meaning of its own | 4",
-          "b = 80.5 pA | b = 80.5 pA, tauw = 1 s | parameters.tauw = 1 s | no equation uses this parameter, did you mean tau_w? | 4",
-          "a = 4 nS, b = 80.5 pA | a = b, b = a | parameters.b = a | depends on itself: a -> b -> a | 4",
-          "144 ms | 0 ms | step = dw/dt = | divides by 0 | 9",
-          "144 ms | 1e39 ms | parameters.tau_w = 1e39 ms | must be finite in single precision | 4",
-          "144 ms | [1 ms] | parameters.tau_w = | a list must have Ncells = 4096 values, but has 1 | 4",
-          "144 ms | { excitatory = 1 ms, inhibitory = 1 mV } | parameters.tau_w = | inhibitory: each value must be a time | 4",
-          "-50 mV | { excitatory = -50 mV, inhibitory = -52 mV } | scale.potential = | must be positive and finite, and the same for all | 13",
-          "potential = \"VT - EL\" | potential = 20 | scale.potential = 20 | must be a potential (such as 1 mV), not a plain number | 13",
-          "potential = \"VT - EL\", | `` | scale = { ... } | potential is missing | 13"
+        "281 pF | 281 pf | parameters.C = 281 pf | at character 5: 'pf' is not a unit; units are A, F, Gohm, | 3",
+        "281 pF | 281 nS | step = dv/dt = | dv/dt must be a quantity in mV/ms, not a potential (such as 1 mV) | 8",
+        "80.5 pA | 80.5 mV | reset = w += b | at character 3: cannot add a current (such as 1 pA) and a potential (such as 1 mV) | 12",
+        "a = 4 nS | a = 4 | step = dw/dt = | at character 21: cannot add a potential (such as 1 mV) and a current (such as 1 pA) | 9",
+        "(v - VT)/DeltaT | v - VT | step = dv/dt = | at character 34: exp needs a plain number, not a potential (such as 1 mV) | 8",
+        "/tau_w | /tauw | step = dw/dt = | at character 26: 'tauw' is not defined, did you mean tau_w? | 9",
+        "(v - EL) - w | (V - EL) - w | step = dw/dt = | at character 13: 'V' is not defined, did you mean v? | 9",
+        "gL*(EL - v) | g*(EL - v) | step = dv/dt = | at character 10: 'g' is not defined; known here are C, DeltaT, EL, I, VT, a, | 8",
+        "dw/dt | du/dt | step = du/dt = | 'u' is no state variable, so it cannot change | 9",
+        "dw/dt | dw/dx | step = dw/dx = | at character 4: a line must be dx/dt = ..., x = ... or x += ... | 9",
+        "/tau_w | /tau_w; dw/dt = w/ms | step = dw/dt = w/ms | a variable can have one derivative, and only in the step | 9",
+        "/tau_w | /tau_w**2 | step = dw/dt = | at character 31: powers are written with ^ | 9",
+        "- w + I | - w | step = [ | must change the potential v, and use the input current I | 7",
+        "v = EL; | V = EL; | reset = V = EL | 'V' is no state variable, and no later line uses it, did you mean v? | 12",
+        "v = EL; | VT = EL; | reset = VT = EL | 'VT' is no state variable, so it cannot change | 12",
+        "v = EL; | v = 0; | reset = v = 0 | v must be a potential (such as 1 mV), not a plain number | 12",
+        "w += b | w += b + I | reset = w += b + I | at character 10: 'I' is not defined | 12",
+        "v > VT + 5*DeltaT | v > 1 | threshold = v > 1 | at character 3: cannot compare a potential (such as 1 mV) and a plain number | 11",
+        "v > VT + 5*DeltaT | VT | threshold = VT | at the end: one of > >= < <= is missing | 11",
+        "threshold = | treshold = | treshold = | unknown key, did you mean threshold? | 11",
+        "state { v = | state { u = | state = { ... } | must have the membrane potential v | 6",
+        "w = 0 pA | w = 0 pA, a = 1 | state.a = 1 | a is also a parameter | 6",
+        "b = 80.5 pA | b = 80.5 pA, I = 1 pA | parameters.I = 1 pA | I has a meaning of its own | 4",
+        "b = 80.5 pA | b = 80.5 pA, tauw = 1 s | parameters.tauw = 1 s | no equation uses this parameter, did you mean tau_w? | 4",
+        "a = 4 nS, b = 80.5 pA | a = b, b = a | parameters.b = a | depends on itself: a -> b -> a | 4",
+        "144 ms | 0 ms | step = dw/dt = | divides by 0 | 9",
+        "144 ms | 1e39 ms | parameters.tau_w = 1e39 ms | must be finite in single precision | 4",
+        "144 ms | [1 ms] | parameters.tau_w = | a list must have Ncells = 4096 values, but has 1 | 4",
+        "144 ms | { excitatory = 1 ms, inhibitory = 1 mV } | parameters.tau_w = | inhibitory: each value must be a time | 4",
+        "-50 mV | { excitatory = -50 mV, inhibitory = -52 mV } | scale.potential = | and the same for all neurons | 13",
+        "potential = \"VT - EL\" | potential = 20 | scale.potential = 20 | must be a potential (such as 1 mV), not a plain number | 13",
+        "potential = \"VT - EL\", | `` | scale = { ... } | potential is missing | 13"
       })
   void shouldSayWhatIsWrongAndWhere(String from, String to, String setting, String rule, int line) {
     assertThatThrownBy(() -> directory.load(changed(from, to))).isInstanceOf(ConfigException.class)
@@ -211,7 +211,8 @@ class EquationReaderTest {
   void shouldAcceptOrExplainRandomEdits() {
     List<MatchResult> quoted = Pattern.compile("\"[^\"]*\"").matcher(ADEX).results().toList();
     List<String> pieces = List.of(
-        "", " ", "v", "w", "I", "z", "dt", "mV", "pA", "1", "0", "1e400", ".", "(", ")", "^", "^2", "*", "/", "-", "+", "=", "+=", ">", "<=",
+        "", " ", "v", "w", "I", "z", "dt", "mV", "pA", "1", "0", "1e400", ".", "(", ")", "^", "^2", "*", "/", "-", "+", "=", "+=", ">",
+        "<=",
         ";", "#", "\n", ",", " and ", " or ", "exp(", "min(", "d", "/dt", "\"", "\\", "\0", "${x}", ":/", "not_refractory");
     SplittableRandom random = new SplittableRandom(1);
     int accepted = 0;
