@@ -1,5 +1,6 @@
 package io.entrain.result.report;
 
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
@@ -90,10 +91,16 @@ final class FitMethods {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
     List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
-    String cell = parameter("cell_model");
+    String model = parameter("cell_model");
+    String cell = switch (model) {
+      case "lif" -> "leaky integrate-and-fire neurons";
+      case EquationCellConfig.NAME -> "integrate-and-fire neurons (%s; threshold: %s; reset: %s)"
+          .formatted(parameter("cell_model.step"), parameter("cell_model.threshold"), parameter("cell_model.reset"));
+      default -> model + " neurons";
+    };
     return List.of(
-        "we fitted a recurrent network of %d %s neurons to the recording with %s, at a time step of %s".formatted(
-            units.allNeurons(), cell.equals("lif") ? "leaky integrate-and-fire" : cell,
+        "we fitted a recurrent network of %d %s to the recording with %s, at a time step of %s".formatted(
+            units.allNeurons(), cell,
             "Entrain " + String.join(" and ", provenance.versions()), parameter("dt")),
         when(!stored.designOverrides().isEmpty(), "the default method was changed by these settings: " + stored.designOverrides()),
         recording(),
