@@ -67,7 +67,8 @@ final class LearningCases {
       List.of("synaptic_delay = 0.5 ms", "synaptic_delay = 1 ms", "synaptic_delay = 2 ms");
 
   /** The folders of {@code examples} that are trained as they are. */
-  static final List<String> EXAMPLES = List.of("delays", "feedforward", "glif", "int16", "plugins", "shared-inputs", "small", "two-tasks");
+  static final List<String> EXAMPLES =
+      List.of("adex", "delays", "feedforward", "glif", "int16", "plugins", "shared-inputs", "small", "two-tasks");
 
   /** A fit of the example recording, and the least noise-corrected R² in held-out trials. Its PSTH baseline is about 0.85. */
   record Fit(FitSpec spec, double minScore) {}
