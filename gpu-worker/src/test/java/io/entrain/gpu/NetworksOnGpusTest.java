@@ -71,6 +71,9 @@ class NetworksOnGpusTest {
   void shouldRefuseCellsThatUsersWrite() {
     assertThat(gpus(1, 64).unsupported(network("seed = 1, cell_model = my.Cell\n"), 1))
         .hasValue("A GPU cannot simulate cells that are written in Java.");
+    String equations = "seed = 1, cell_model { state.v = 0, step = \"v += I\", threshold = \"v > 1\", reset = \"v = 0\" }\n";
+    assertThat(gpus(1, 64).unsupported(network(equations), 1))
+        .hasValue("A GPU cannot simulate cells that are written as equations, only lif and glif1 to glif5.");
   }
 
   @Test
