@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.engine.learning.InputLists;
 import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.LocalNetworkPart;
@@ -23,6 +24,7 @@ import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.ResponseSums;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,9 @@ import java.util.stream.IntStream;
 public final class NetworkAnalyser {
   /** Neurons are left out if all of them would need more operations than this. */
   private static final double MAX_OPERATIONS = 2e11;
+
+  private static final String RECORDED = "recorded";
+  private static final String TRAINED = "trained";
 
   private final ExperimentDirectory directory;
   private final Experiment complete;
@@ -68,6 +73,8 @@ public final class NetworkAnalyser {
     long seed = experiment.config().seed();
     InputBalance balance = InputBalance.of(experiment.model(), restored.network().learned().weights(), rates);
     WeightMatrix matrix = new WeightMatrix(experiment.model().staticSynapses(), plastic);
+    Map<String, List<Integer>> populations = populations();
+    List<NeuronTable> recorded = populations.isEmpty() ? List.of() : directory.files().readRates();
     return new NetworkAnalysis(
         restored.loop(),
         new NetworkAnalysis.Neurons(
@@ -80,28 +87,63 @@ public final class NetworkAnalyser {
         WeightQuantiles.among(units, plastic, population::isExcitatory),
         LeadingEigenvalues.of(units.allNeurons(), matrix::multiply),
         currents(plastic, activity, groups),
-        TuningWeights.of(plastic, targets, population::isExcitatory), components(activity));
+        TuningWeights.of(plastic, targets, population::isExcitatory), components(populations, recorded, activity),
+        selectivity(populations, recorded, halves));
   }
 
-  /** The reference is the recording of the trained neurons, if it is known, and otherwise their own activity. */
-  private List<PrincipalComponents> components(List<MeanActivity> activity) {
+  /** The trained neurons and the untrained ones of each sign; empty unless there are both. */
+  private Map<String, List<Integer>> populations() {
     PopulationConfig population = experiment.config().population();
     Map<String, List<Integer>> groups = IntStream.range(0, units.allNeurons()).boxed().collect(
         Collectors.groupingBy(
             neuron -> experiment.isTrained(neuron)
-                ? "trained"
+                ? TRAINED
                 : population.isExcitatory(neuron) ? "untrained excitatory" : "untrained inhibitory",
             TreeMap::new, Collectors.toList()));
-    List<Integer> trained = groups.get("trained");
-    if (trained == null || groups.size() == 1) {
+    return groups.containsKey(TRAINED) && groups.size() > 1 ? groups : Map.of();
+  }
+
+  /** Trained neurons count if their recorded rate is high enough, so that both populations have the same neurons. */
+  private List<Selectivity> selectivity(Map<String, List<Integer>> groups, List<NeuronTable> recorded, List<MeanActivity[]> halves) {
+    if (groups.isEmpty() || halves.size() < 2) {
       return List.of();
     }
-    List<NeuronTable> recorded = directory.files().readRates();
+    List<double[]> simulatedHz = new ArrayList<>();
+    List<double[]> noiseHz = new ArrayList<>();
+    for (MeanActivity[] task : halves) {
+      double[] firstPerMs = task[0].meanRates();
+      double[] secondPerMs = task[1].meanRates();
+      simulatedHz.add(Vectors.of(units.allNeurons(), neuron -> 1000 * (firstPerMs[neuron] + secondPerMs[neuron]) / 2));
+      noiseHz.add(Vectors.of(units.allNeurons(), neuron -> 1000 * (firstPerMs[neuron] - secondPerMs[neuron]) / 2));
+    }
+    List<double[]> recordedHz = recorded.stream().limit(halves.size()).map(this::meanOverRows).toList();
+    List<Selectivity> all = new ArrayList<>();
+    groups.forEach((name, neurons) -> {
+      boolean wasRecorded = name.equals(TRAINED) && !recorded.isEmpty();
+      int[] measured = Selectivity.measurable(neurons, wasRecorded ? recordedHz : simulatedHz);
+      if (wasRecorded) {
+        all.add(Selectivity.of(RECORDED, measured, recordedHz, List.of()));
+      }
+      all.add(Selectivity.of(name, measured, simulatedHz, noiseHz));
+    });
+    return all.stream().filter(each -> each.neurons().length > 0).toList();
+  }
+
+  private double[] meanOverRows(NeuronTable rates) {
+    return Vectors.of(units.allNeurons(), neuron -> Vectors.mean(Vectors.of(rates.rows().length, row -> rates.get(row, neuron))));
+  }
+
+  /** The reference is the recording of the trained neurons, if it is known, and otherwise their own activity. */
+  private List<PrincipalComponents> components(Map<String, List<Integer>> groups, List<NeuronTable> recorded, List<MeanActivity> activity) {
+    List<Integer> trained = groups.get(TRAINED);
+    if (trained == null) {
+      return List.of();
+    }
     return IntStream.range(0, activity.size()).boxed().flatMap(task -> {
       double[][] perMs = activity.get(task).rates();
       SequencedMap<String, double[][]> ratesHz = new LinkedHashMap<>();
       if (!recorded.isEmpty()) {
-        ratesHz.put("recorded", table(perMs.length, trained, recorded.get(task)::get));
+        ratesHz.put(RECORDED, table(perMs.length, trained, recorded.get(task)::get));
       }
       groups.forEach((name, neurons) -> ratesHz.put(name, table(perMs.length, neurons, (row, neuron) -> 1000 * perMs[row][neuron])));
       return PrincipalComponents.of(task, ratesHz, experiment.config().time().learnEveryMs()).stream();

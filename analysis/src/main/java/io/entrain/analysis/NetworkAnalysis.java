@@ -14,6 +14,7 @@ import java.util.List;
  * @param eigenvalues the largest eigenvalues of the matrix of all weights, ms
  * @param tuning weights between groups of like tuning, to compare networks
  * @param components those of trained and untrained populations in each task; empty if all neurons are trained
+ * @param selectivity that of the same populations; empty also if there is only one task
  */
 public record NetworkAnalysis(
     int loop,
@@ -24,7 +25,8 @@ public record NetworkAnalysis(
     List<LeadingEigenvalues.Eigenvalue> eigenvalues,
     GroupCurrents currents,
     TuningWeights tuning,
-    List<PrincipalComponents> components) {
+    List<PrincipalComponents> components,
+    List<Selectivity> selectivity) {
   /**
    * Measures of each neuron, from 0. They are NaN where they are not known.
    *

@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.analysis.Agreement;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
+import io.entrain.analysis.Selectivity;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.result.Attachment;
@@ -39,9 +40,8 @@ final class AnalyseDocument {
       document.note("The medians and correlations leave out the " + analysis.neurons().hidden() + " hidden neurons.");
     }
     Warning.notes(network.warnings()).forEach(document::note);
-    if (!analysis.components().isEmpty()) {
-      addComponents(analysis.components(), document);
-    }
+    addComponents(analysis.components(), document);
+    addSelectivity(analysis, document);
     document.attachments().addAll(AnalysisFigures.of(analysis, network.recorded()));
     return document;
   }
@@ -70,7 +70,21 @@ final class AnalyseDocument {
             .formatted(two(measured.chanceCorrelation().lower()), two(measured.chanceCorrelation().upper())));
   }
 
-  private static void addComponents(List<PrincipalComponents> populations, Document document) {
+  private static void addSelectivity(NetworkAnalysis analysis, Document document) {
+    if (!analysis.selectivity().isEmpty()) {
+      Table table = document.detail(
+          Words
+              .format("selectivity: range of the mean rates over conditions, divided by their mean; from %.0f Hz", Selectivity.MIN_RATE_HZ),
+          "POPULATION", "MEAN", "NOISE ALONE");
+      analysis.selectivity()
+          .forEach(each -> table.add(each.population() + " (" + each.neurons().length + ")", two(each.mean()), two(each.chance())));
+    }
+  }
+
+  static void addComponents(List<PrincipalComponents> populations, Document document) {
+    if (populations.isEmpty()) {
+      return;
+    }
     Table table = document.detail(
         "principal components: correlation with those of the " + populations.getFirst().population() + " neurons (share of variance)",
         "CONDITION", "POPULATION", "PC 1", "PC 2", "PC 3");

@@ -3,6 +3,7 @@ package io.entrain.result.figure;
 import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
+import io.entrain.analysis.Selectivity;
 import io.entrain.analysis.WeightQuantiles;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.engine.linalg.Quantiles;
@@ -49,6 +50,9 @@ public final class AnalysisFigures {
     files.add(Attachment.figure(() -> currents(analysis, recorded)));
     if (!analysis.components().isEmpty()) {
       files.add(Attachment.figure(() -> components(analysis, recorded)));
+    }
+    if (!analysis.selectivity().isEmpty()) {
+      files.add(Attachment.figure(() -> selectivity(analysis)));
     }
     files.addAll(AnalysisTables.of(analysis));
     return files;
@@ -158,7 +162,7 @@ public final class AnalysisFigures {
   }
 
   /** The principal components of the populations, with a row for each condition. */
-  private static Figure components(NetworkAnalysis analysis, Optional<RecordedTrials> recorded) {
+  public static Figure components(NetworkAnalysis analysis, Optional<RecordedTrials> recorded) {
     Map<Integer, List<PrincipalComponents>> byTask =
         analysis.components().stream().collect(Collectors.groupingBy(PrincipalComponents::task, TreeMap::new, Collectors.toList()));
     int components = analysis.components().getFirst().scores().length;
@@ -181,6 +185,20 @@ public final class AnalysisFigures {
     });
     List<Grid> pages = Grid.paged(components, CONDITIONS_PER_PAGE, ROW_PT, List.of(), panels);
     return Figure.of("analysis-components", "Principal components", Words.network(analysis.loop()), pages);
+  }
+
+  /** The distribution of the selectivity in each population. */
+  public static Figure selectivity(NetworkAnalysis analysis) {
+    List<Series> series = new ArrayList<>();
+    for (Selectivity each : analysis.selectivity()) {
+      Quantiles values = Quantiles.of(each.values());
+      String colour = series.isEmpty() ? Colours.BLACK : Colours.group(series.size() - 1);
+      series.add(Series.line(each.population(), colour, Vectors.of(101, percent -> values.at(percent / 100.0)), Vectors.of(101, i -> i)));
+    }
+    Axis x = Axis.fromZero("selectivity", analysis.selectivity().stream().map(Selectivity::values).toArray(double[][]::new));
+    Panel panel = new Panel("range of the rates over conditions / mean rate", x, Axis.of("neurons with less (%)", 0, 100), series);
+    return Figure
+        .of("analysis-selectivity", "Selectivity", Words.network(analysis.loop()), Grid.of(1, 2 * ROW_PT, List.of(), List.of(panel)));
   }
 
   /** How far several networks agree: weights between groups of like tuning, and weights against the similarity of targets. */

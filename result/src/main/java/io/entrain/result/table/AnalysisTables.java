@@ -4,6 +4,7 @@ import io.entrain.analysis.Agreement;
 import io.entrain.analysis.GroupCurrents;
 import io.entrain.analysis.NetworkAnalysis;
 import io.entrain.analysis.PrincipalComponents;
+import io.entrain.analysis.Selectivity;
 import io.entrain.analysis.WeightSimilarity;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.result.Attachment;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The results of an analysis as CSV files. */
 public final class AnalysisTables {
@@ -28,7 +30,16 @@ public final class AnalysisTables {
     if (!analysis.components().isEmpty()) {
       tables.add(Attachment.table("analysis-components", () -> components(analysis.components())));
     }
+    if (!analysis.selectivity().isEmpty()) {
+      tables.add(Attachment.table("analysis-selectivity", () -> selectivity(analysis.selectivity())));
+    }
     return tables;
+  }
+
+  /** The names of the tables that only some networks have, without their prefix. */
+  public static List<String> ofPopulations(NetworkAnalysis analysis) {
+    return Stream.of("components", "selectivity")
+        .filter(name -> !(name.equals("components") ? analysis.components() : analysis.selectivity()).isEmpty()).toList();
   }
 
   /** {@code names}: one for each network. */
@@ -93,6 +104,16 @@ public final class AnalysisTables {
             table.add(task + 1, (row + 1) * currents.rowMs(), current[row], currents.groups().get(onto), currents.groups().get(from));
           }
         }
+      }
+    }
+    return table;
+  }
+
+  private static CsvTable selectivity(List<Selectivity> populations) {
+    CsvTable table = new CsvTable("neuron", "rate_hz", "selectivity", "task", "population");
+    for (Selectivity each : populations) {
+      for (int i = 0; i < each.neurons().length; i++) {
+        table.add(each.neurons()[i] + 1, each.ratesHz()[i], each.values()[i], each.preferredTasks()[i] + 1, each.population());
       }
     }
     return table;

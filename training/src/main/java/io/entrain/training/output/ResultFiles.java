@@ -94,7 +94,10 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .figures("analysis").figureWithTable("analysis-currents", "task,time_ms,current")
       .figureWithTable("analysis-components", "task,component,time_ms").tableOfFigure("analysis-neurons", "neuron,plastic_inputs")
       .tableOfFigure("analysis-weights", "percent,excitatory").tableOfFigure("analysis-similarity", "similarity,weight")
-      .tableOfFigure("analysis-eigenvalues", "real,imaginary,magnitude");
+      .tableOfFigure("analysis-eigenvalues", "real,imaginary,magnitude")
+      .figureWithTable("analysis-selectivity", "neuron,rate_hz,selectivity");
+
+  public static final ResultFiles EMBEDDING = NONE.file("embedding.json", json("sources", "network"));
 
   public static final ResultFiles AGREEMENT = NONE.figureWithTable("agreement", "correlation,expected,what");
 
