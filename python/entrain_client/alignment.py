@@ -57,13 +57,12 @@ class Alignment(NamedTuple):
     def unit_ids(self, neurons: int) -> np.ndarray:
         """The id of each neuron in the recording, or its number from 0 if there are no ids.
 
-        Hidden neurons have negative numbers, or texts such as ``hidden 1`` if the ids are texts.
+        Hidden neurons, and those around an embedded recording, have negative numbers, or texts such as ``hidden 1`` if the ids are texts.
         """
         if self.ids is None or neurons not in (len(self.ids), len(self.ids) + self.hidden):
             return by_id(np.arange(neurons))
         numbers = np.arange(1, 1 + neurons - len(self.ids))
-        hidden = np.char.add("hidden ", numbers.astype(str)) if self.ids.dtype.kind == "U" else min(0, self.ids.min()) - numbers
-        return by_id(np.concatenate([self.ids, hidden]) if len(numbers) else self.ids)
+        return by_id(np.concatenate([self.ids, _other_ids(self.ids, numbers, "hidden")]) if len(numbers) else self.ids)
 
     def unit_table(self, neurons: int) -> Record:
         """The ``unit_id`` of the first neurons of the network, and the columns that they have in the recording."""
@@ -74,6 +73,8 @@ class Alignment(NamedTuple):
             del table["role"]
         rows = np.argsort(table.neuron) if "neuron" in table else slice(None)
         columns = {name: column[rows] for name, column in table.items() if len(column) == neurons and name not in _OF_THE_NETWORK}
+        if self.directory is not None and "recorded_neuron" in table and not self.hidden:
+            columns.update(recorded_neuron=table.recorded_neuron[rows], excitatory=_excitatory(self.directory, neurons))
         return with_columns(Record(unit_id=ids), Record(columns, **({"id": ids} if "id" in columns else {})), "recorded_")
 
     def trial_table(self, tasks: np.ndarray, conditions: Sequence[str]) -> Record:
@@ -199,6 +200,8 @@ def of(directory: Path) -> Alignment:
     if hidden:
         neurons = _read_neurons(directory, skip_rows=hidden)
         neurons.setdefault("id", neurons.neuron - 1)
+    elif "recorded_neuron" in neurons:
+        neurons["id"] = _embedded_ids(directory, neurons)
     rows = np.argsort(neurons.neuron) if "neuron" in neurons else slice(None)
     ids, names, sessions = (neurons[column][rows] if column in neurons else None for column in ("id", "name", "session"))
     files = recording_files(directory)
@@ -209,6 +212,30 @@ def of(directory: Path) -> Alignment:
         start_s = float(source.attrs["start_s"] + first_row * source.attrs["bin_s"])
         tasks = [str(task) for task in source["tasks"].asstr()[:]]
         return Alignment(start_s, event_of(source), tasks, ids, names, len(hidden), sessions, directory, _conditions(source) or None)
+
+
+def _other_ids(ids: np.ndarray, numbers: np.ndarray, kind: str) -> np.ndarray:
+    """Ids that no recorded unit has, for neurons with these numbers from 1."""
+    return np.char.add(f"{kind} ", numbers.astype(str)) if ids.dtype.kind == "U" else min(0, ids.min()) - numbers
+
+
+def _embedded_ids(directory: Path, neurons: Record) -> np.ndarray:
+    """The id of each row. Without ids, a recorded neuron has its column in the rates, from 0. Ids that the user gave all neurons stay."""
+    recorded = ~np.isnan(neurons.recorded_neuron)
+    if "id" in neurons and len(set(neurons.id[neurons.id == neurons.id].tolist()) - {""}) == len(recorded):
+        return np.asarray(neurons.id)
+    matched = _read_neurons(directory, skip_rows=set(np.flatnonzero(~recorded)))
+    known = matched.get("id", matched.recorded_neuron - 1)
+    ids = _other_ids(known, neurons.neuron, "unrecorded")
+    ids = ids.astype(np.result_type(ids, known))
+    ids[recorded] = known
+    return ids
+
+
+def _excitatory(directory: Path, neurons: int) -> np.ndarray:
+    with h5py.File(directory / "init.h5", "r") as source:
+        chosen = source["excitatory"][:] if "excitatory" in source else np.arange(int(read_json(directory / "param.json").Ne))
+    return np.isin(np.arange(neurons), chosen)
 
 
 def _read_neurons(directory: Path, skip_rows: Container[int] = ()) -> Record:

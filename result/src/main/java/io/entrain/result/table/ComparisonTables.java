@@ -15,6 +15,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.perturbation.Estimate;
 import io.entrain.result.CsvTable;
 import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -116,7 +117,8 @@ public final class ComparisonTables {
     double[] byMean = comparison.variances().sharesOfMean();
     for (int neuron = 0; neuron < comparison.correlation().length; neuron++) {
       table.add(
-          neuron + 1, model.ratesHz()[neuron], recorded.ratesHz()[neuron], model.intervalCv()[neuron], recorded.intervalCv()[neuron],
+          RecordedUnits.numberOf(results.neurons(), neuron), model.ratesHz()[neuron], recorded.ratesHz()[neuron],
+          model.intervalCv()[neuron], recorded.intervalCv()[neuron],
           model.fano()[neuron], recorded.fano()[neuron], comparison.correlation()[neuron], comparison.ceiling()[neuron],
           comparison.bitsPerSpike()[neuron], explained[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
           results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron],

@@ -18,12 +18,15 @@ public final class UnitNames {
   /** A perturbation of a list of neurons, such as {@code silence 1,4:6} or {@code drive 2: 0.3}. */
   private static final Pattern LISTED = Pattern.compile("(?:silence|drive) (\\d{1,9}+(?:[,:]\\d{1,9}+)*+)(?=$|: | from | to )");
 
+  private final AttributeTable neurons;
   private final List<String> ids;
 
   /** {@code neurons}: a row for each neuron. */
   public UnitNames(AttributeTable neurons) {
+    this.neurons = neurons;
+    boolean matched = neurons.has("id") && neurons.has(RecordedUnits.COLUMN);
     List<String> all = Arrays.stream(RecordedUnits.of(neurons).neurons())
-        .mapToObj(row -> neurons.textOr("id", row, String.valueOf(row + 1))).toList();
+        .mapToObj(row -> neurons.textOr("id", row, matched ? "unrecorded" : String.valueOf(row + 1))).toList();
     ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
   }
 
@@ -34,7 +37,8 @@ public final class UnitNames {
 
   /** Such as {@code neuron 2 = unit 14}. {@code index}: from 0. */
   public String neuron(int index) {
-    return "neuron " + (index + 1) + (index >= ids.size() ? "" : " = unit " + SafeText.printable(ids.get(index)));
+    return "neuron " + RecordedUnits.numberOf(neurons, index)
+        + (index >= ids.size() ? "" : " = unit " + SafeText.printable(ids.get(index)));
   }
 
   /** Turns {@code silence 12,2} into {@code silence 12,2 (units 14, 2)}. Other perturbations stay as they are. */

@@ -65,6 +65,11 @@ public final class RecordedUnits {
     return Optional.of(new RecordedUnits(matched, table.rows(), of(table).hidden));
   }
 
+  /** The number in the network, from 1, of a row in a table that may have only the matched neurons. */
+  public static int numberOf(AttributeTable table, int row) {
+    return table.has(COLUMN) && table.has("neuron") ? (int) Double.parseDouble(table.text("neuron", row)) : row + 1;
+  }
+
   public int count() {
     return neurons.length;
   }
