@@ -227,7 +227,7 @@ class FittedNetwork(Experiment):
         version = stored.version(self._ready())
         current = (self.directory / _COMPARISON).exists() and self._state(_COMPARISON) != "stale"
         if version != self._comparison_version:
-            self._comparison = _comparison(self.directory, self.directory, self.warnings) if current else None
+            self._comparison = read_comparison(self.directory, self.directory, self.warnings) if current else None
             self._comparison_version = version
         return self._comparison
 
@@ -438,13 +438,16 @@ def fit(
 
 @takes(CompareOptions)
 def compare(
-    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[CompareOptions]"
-) -> Comparison:
+    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]", None] = None, **options: "Unpack[CompareOptions]"
+) -> Any:
     """Compares the last test of a network with a recording, after ``fit``, ``simulate(100)`` or ``test(100, spikes="all")``.
 
     ``directory``: that of the network. ``recording``: a result of :func:`convert`, or its file. ``perturbation``: the name of a
     perturbation whose spikes were kept. ``fold``: the fold that is scored separately; by default the held-out one. Other options are those
-    of ``entrain compare``.
+    of ``entrain compare``. Returns a :class:`Comparison`.
+
+    Without a recording, the network is compared with the mean rates that it has learned. The result is then one table, with a row for each
+    ``task`` and ``role`` of neurons: ``network_hz``, ``recorded_hz``, and the fraction of the variance over time that is ``explained``.
 
     >>> entrain.compare("my-network", "session.h5").neurons.to_pandas()
 
@@ -453,13 +456,22 @@ def compare(
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     """
+    if recording is None:
+        command.run("compare", directory, *command.options(options, joined=True))
+        return mean_rate_scores(Path(directory))
     simulated = stored.last_simulation(Path(directory)) if options.get("perturbation") is None else None
     given: Dict[str, object] = {"saved_in": simulated, **options}
     scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
-    return _comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
+    return read_comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
 
 
-def _comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:
+def mean_rate_scores(directory: Path) -> Record:
+    """The stored comparison of a network with the mean rates that it has learned."""
+    return alignment.of(directory).labelled(read_table(directory / "comparison-mean-rates.csv"))
+
+
+def read_comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:
+    """The tables in a folder, for the network in a directory."""
     files = {"variance": _COMPARISON, "neurons": "comparison.csv"}
     files.update({name: f"comparison-{name}.csv" for name in ("areas", "sessions")})
     aligned = alignment.of(directory)

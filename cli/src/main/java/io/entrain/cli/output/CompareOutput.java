@@ -42,7 +42,9 @@ public final class CompareOutput extends JobConsole {
 
   public void print(CompareRatesJob.Result result) {
     show(result.document(), result.file(), Map.of());
-    result.scores().forEach(score -> screen.result(Json.of(score).put("task", score.task() + 1).put("checkpoint_loop", result.loop())));
+    List<ObjectNode> scores =
+        result.scores().stream().map(score -> Json.of(score).put("task", score.task() + 1).put("checkpoint_loop", result.loop())).toList();
+    printJson(scores, result.warnings(), result.document());
     printFiles(List.of(result.file()));
   }
 }
