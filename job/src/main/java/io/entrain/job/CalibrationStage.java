@@ -58,7 +58,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Initialises a data directory with calibrated targets, for a fit, an embedded recording or a network of their sweeps. Each pilot run has
+ * Initialises a data directory with calibrated targets, for a fit, a network with pulses or one of their sweeps. Each pilot run has
  * an ordinary data directory in a hidden folder, and stores its errors there, so an interrupted calibration loses a part of one run at
  * most. That folder also has the draft, from which these directories and the result are copied. A pooled fit has a
  * {@link SessionCalibration} instead, if it can. The caller must hold the lock of the data directory. An object reads the parameters once,
@@ -123,7 +123,7 @@ public final class CalibrationStage {
   /** Decides the design for a draft that has none in a plan, such as a variant in a sweep. It keeps the planned number of loops. */
   public FitDesign designOfDraft() {
     Provenance provenance = storedDraft.provenance();
-    NetworkTraits traits = NetworkTraits.of(storedDraft.directory(), Objects.requireNonNull(provenance.sources()).embed);
+    NetworkTraits traits = NetworkTraits.of(storedDraft.directory());
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
     return FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
   }

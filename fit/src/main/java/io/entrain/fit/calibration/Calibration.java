@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Corrects targets for what a network makes of them. A network misses the recorded rates in a systematic way: penalties blunt sharp
  * responses, and fluctuating currents make neurons fire more than their transfer function says. So the network is tried in a pilot run, and
- * gets a {@link TargetCorrection}. This is repeated while the error is large and falls. Networks with static synapses keep their targets,
- * unless a recording is embedded in them; then there are two rounds.
+ * gets a {@link TargetCorrection}. This is repeated while the error is large and falls. Networks with static synapses keep their targets.
  *
  * <p>After a regression, a short run removes most of the error, and a full one checks this correction. With couplings, training then
  * changes so little that these runs simulate the initial weights.
@@ -173,12 +172,6 @@ public final class Calibration {
         new Round(
             rounds.incrementAndGet(), removal.extent().name().toLowerCase(Locale.ROOT), corrections.size(),
             () -> network(removal, corrections)));
-    if (design.pilot().correction() == FitDesign.Correction.TWO_ROUNDS) {
-      Experiment once = network(Removal.NONE, List.of(counted.apply(Removal.NONE, List.of())));
-      // Only the mean rates are corrected again: the errors in single rows that are left cannot be learned, and would raise the rates.
-      PilotErrors left = pilot.apply(new Round(2, "none", 1, () -> once));
-      return new Result(TargetCorrection.ofMeanRates(draft, left).applyTo(once), 2);
-    }
     int minRuns = draft.trainsStimulations() ? runsWithStimulations : beginsWithRegression ? 2 : 1;
     CouplingFallback.Pilot calibrate = removal -> corrections(minRuns, earlier -> counted.apply(removal, earlier));
     CouplingFallback.Choice choice = fallback == null || !design.start().couplings()

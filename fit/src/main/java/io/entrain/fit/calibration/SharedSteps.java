@@ -63,10 +63,9 @@ public final class SharedSteps {
     return design.pilot().loopsPerTask() == 0;
   }
 
-  /** Adds {@link TonicWeights}. A balanced network needs none, and one with trial currents gets them after these. */
+  /** Adds {@link TonicWeights}. A network with trial currents gets them after these. */
   public Step tonicWeights() {
-    boolean needed = variability.isEmpty() && design.pilot().correction() != FitDesign.Correction.TWO_ROUNDS;
-    return (network, _) -> needed ? TonicWeights.addTo(network, draft.controlRates()) : network;
+    return (network, _) -> variability.isEmpty() ? TonicWeights.addTo(network, draft.controlRates()) : network;
   }
 
   /** Applies the {@link TargetCorrection} of each pilot run so far. Only the first one corrects the effects of trained stimulations. */

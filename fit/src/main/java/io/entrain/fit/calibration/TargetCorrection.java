@@ -131,11 +131,6 @@ final class TargetCorrection {
     return correction;
   }
 
-  /** A correction of the mean rates only. */
-  static TargetCorrection ofMeanRates(Draft draft, PilotErrors errors) {
-    return new TargetCorrection(draft, withWholeBias(draft.rates().withValues((_, _, _) -> 0), draft.rates(), errors.biases(), _ -> 0));
-  }
-
   /** Training shrinks the effect of a stimulation, and with it each correction, so its error is corrected in full, like the bias. */
   private static RateTable enlargedExcess(Draft draft, PilotErrors errors) {
     RateTable excess = withWholeBias(errors.excess(), draft.rates(), errors.biases(), errors::measuredBias);

@@ -14,8 +14,6 @@ public final class CommonSettings {
   public static final DesignSetting LOOPS = DesignSetting.count("loops", 50);
   /** The number of loops of each task in a pilot run that is shorter than the training. */
   public static final DesignSetting PILOT_LOOPS = DesignSetting.count("pilot_loops", 20);
-  /** The rates of a balanced network fall as long as it learns, and its inhibition takes back a part of each correction. */
-  public static final DesignSetting BALANCED_PILOT_LOOPS = DesignSetting.count("balanced_pilot_loops", 50);
   /** The ridge penalty on recurrent weights, as a multiple of the mean of r'r, where r are the spike traces of a neuron's inputs. */
   public static final DesignSetting RECURRENT_PENALTY = DesignSetting.number("recurrent_penalty", 2);
   /** S of {@code CouplingStart} if the recurrent weights must learn the responses. With 10, strong shared fluctuations overshoot. */
@@ -44,7 +42,7 @@ public final class CommonSettings {
   public static final DesignSetting TEST_NEURON_SECONDS = DesignSetting.number("test_neuron_seconds", 250_000);
 
   public static final List<DesignSetting> ALL = List.of(
-      CALIBRATION, FROZEN_PILOTS, STIMULATION_WEIGHTS, LOOPS, PILOT_LOOPS, BALANCED_PILOT_LOOPS,
+      CALIBRATION, FROZEN_PILOTS, STIMULATION_WEIGHTS, LOOPS, PILOT_LOOPS,
       RECURRENT_PENALTY, FLUCTUATION_PENALTY, MAX_LOOP_GAIN, MAX_LOOP_GAIN_AT_HIGH_RATES, MIN_PILOT_TRIALS, MAX_PILOT_TRIALS,
       PILOT_NEURON_SECONDS, WEAK_RESPONSE_FACTOR, MIN_TEST_TRIALS, MAX_TEST_TRIALS, TEST_NEURON_SECONDS, MIN_SUBNETWORK_NEURONS,
       LONG_DELAY_NEURONS);

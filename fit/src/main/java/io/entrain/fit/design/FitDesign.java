@@ -53,9 +53,7 @@ public record FitDesign(
     /** The network gets its initial weights and trial currents, but no pilot run. */
     SKIPPED,
     /** Pilot runs are repeated while the error is large and falls. */
-    ITERATED,
-    /** A recording in a balanced network has two pilot runs, of which the second corrects only the mean rates. */
-    TWO_ROUNDS
+    ITERATED
   }
 
   /**
@@ -108,7 +106,7 @@ public record FitDesign(
 
   private static Correction correction(NetworkTraits network, DesignOverrides settings) {
     if (network.balanced()) {
-      return network.embedded() ? Correction.TWO_ROUNDS : Correction.NOT_POSSIBLE;
+      return Correction.NOT_POSSIBLE;
     }
     return settings.isOn(CommonSettings.CALIBRATION) ? Correction.ITERATED : Correction.SKIPPED;
   }
@@ -120,7 +118,7 @@ public record FitDesign(
     if (training.toLastLoop) {
       return training.plannedLoopsPerTask;
     }
-    int limit = settings.count(network.balanced() ? CommonSettings.BALANCED_PILOT_LOOPS : CommonSettings.PILOT_LOOPS);
+    int limit = settings.count(CommonSettings.PILOT_LOOPS);
     return Math.min(limit, Math.min(training.plannedLoopsPerTask, training.defaultLoopsPerTask));
   }
 

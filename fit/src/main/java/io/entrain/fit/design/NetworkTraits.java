@@ -14,32 +14,25 @@ import java.util.List;
  * @param bounded whether its plastic weights have bounds
  * @param feedForward the number of its input neurons
  * @param coupled whether its weights begin with the couplings of the recording
- * @param embedded whether the recorded neurons are embedded in a larger network
  * @param stimulations those of the recording, whether they are learned or predicted
  */
 public record NetworkTraits(
-    boolean balanced, boolean bounded, int feedForward, boolean coupled, boolean embedded, List<Stimulation> stimulations) {
+    boolean balanced, boolean bounded, int feedForward, boolean coupled, List<Stimulation> stimulations) {
   /** The traits of a network whose parameter file is still to be generated. */
   public static NetworkTraits generated(boolean coupled) {
-    return new NetworkTraits(false, false, 0, coupled, false, List.of());
-  }
-
-  /** The traits of a network that has only the recorded neurons. */
-  public static NetworkTraits of(ExperimentConfig config, boolean coupled, List<Stimulation> stimulations) {
-    return of(config, coupled, false, stimulations);
+    return new NetworkTraits(false, false, 0, coupled, List.of());
   }
 
   /** The traits of an initialised network. */
-  public static NetworkTraits of(ExperimentDirectory directory, boolean embedded) {
-    return of(
-        directory.loaded().experiment(), directory.files().keepsRecurrentWeights(), embedded,
-        ExperimentFiles.stimulations(directory.path()));
+  public static NetworkTraits of(ExperimentDirectory directory) {
+    return of(directory.loaded().experiment(), directory.files().keepsRecurrentWeights(), ExperimentFiles.stimulations(directory.path()));
   }
 
-  private static NetworkTraits of(ExperimentConfig config, boolean coupled, boolean embedded, List<Stimulation> stimulations) {
+  /** The traits of a network with these parameters. */
+  public static NetworkTraits of(ExperimentConfig config, boolean coupled, List<Stimulation> stimulations) {
     return new NetworkTraits(
-        config.dynamics().synapses().k() > 0,
-        config.dynamics().learning().bounds().exist(), config.population().feedForward(), coupled, embedded, stimulations);
+        config.dynamics().synapses().k() > 0, config.dynamics().learning().bounds().exist(), config.population().feedForward(), coupled,
+        stimulations);
   }
 
   /** Whether the network is to reproduce the recorded effects of a stimulation, by its initial weights or by training. */

@@ -100,8 +100,8 @@ class FitMethodTest {
 
   private static List<Object> decisions(DesignOverrides settings) {
     List<NetworkTraits> networks = List.of(
-        NetworkTraits.generated(true), NetworkTraits.generated(false), new NetworkTraits(true, false, 0, false, true, List.of()),
-        new NetworkTraits(false, false, 0, true, false, List.of(LIGHT)));
+        NetworkTraits.generated(true), NetworkTraits.generated(false), new NetworkTraits(true, false, 0, false, List.of()),
+        new NetworkTraits(false, false, 0, true, List.of(LIGHT)));
     List<FitDesign> designs =
         FitMethod.all().stream().flatMap(method -> networks.stream().map(network -> method.design(network, settings))).toList();
     return List.of(designs, Pulses.hiddenDesign(settings), parametersWithTiming(settings), sessionGroups(settings));

@@ -43,7 +43,7 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
     FitDesign.Training training =
         new FitDesign.Training(
             plannedLoops, fit != null && fit.loops == null ? plannedLoops : usualLoops, planned != null && planned.complete());
-    return FitMethod.of(network.config()).design(NetworkTraits.of(network.directory(), false), DesignOverrides.NONE).with(training);
+    return FitMethod.of(network.config()).design(NetworkTraits.of(network.directory()), DesignOverrides.NONE).with(training);
   }
 
   /** The overrides with which a network was fitted; none if it is no fit. */

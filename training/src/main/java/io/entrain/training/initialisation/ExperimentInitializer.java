@@ -5,6 +5,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.EventPulses;
 import io.entrain.input.RateTargets;
@@ -15,7 +16,6 @@ import io.entrain.network.NeuronTable;
 import io.entrain.network.PermittedSynapses;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.Stimulation;
-import io.entrain.recordings.TargetSource;
 import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +49,17 @@ public final class ExperimentInitializer {
   private final TargetDivision division;
   private final ProgressListener progress;
   private final ExperimentGenerator generator;
+  /** The activity of the untrained network around an embedded recording; null if there is none. */
+  private final StaticNetwork.@Nullable Activity around;
 
   public ExperimentInitializer(ExperimentDirectory directory, TargetDivision division, ProgressListener progress) {
-    this(directory, directory.loaded().experiment(), division, progress);
+    this(directory, directory.loaded().experiment(), division, progress, null);
   }
 
   private ExperimentInitializer(
-      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress) {
+      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress,
+      StaticNetwork.@Nullable Activity around) {
+    this.around = around;
     this.directory = directory;
     this.config = config;
     this.division = division;
@@ -72,7 +77,9 @@ public final class ExperimentInitializer {
   public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
-    TargetPlan all = plan(options, inputs.tables());
+    Lazy<StaticNetwork.Activity> untrained = new Lazy<>(
+        () -> new StaticNetwork(config, options.wiring(), directory.plugins(), progress).measure(config, options.threads()));
+    TargetPlan all = plan(options, inputs.tables(), untrained::get);
     List<String> notes = new ArrayList<>();
     AttributeTable known = NeuronAttributes.of(directory.path(), all, RecordedUnits.of(config).count(), notes::add);
     if (options.neurons().embedded()) {
@@ -81,8 +88,10 @@ public final class ExperimentInitializer {
     AttributeTable neurons = EventPulses.areInputsOf(config)
         ? HiddenNeurons.appendTo(known, RecordedUnits.of(config).hiddenCount())
         : NeuronAttributes.withRoles(known, options.neurons(), all::isTrained);
-    ExperimentConfig chosen = config.with(WiringChoice.population(config.population(), options.wiring(), known));
-    return new ExperimentInitializer(directory, chosen, division, progress)
+    ExperimentConfig chosen = options.neurons().embedded()
+        ? Embedding.withSigns(config, options.wiring())
+        : config.with(WiringChoice.population(config.population(), options.wiring(), known));
+    return new ExperimentInitializer(directory, chosen, division, progress, options.neurons().embedded() ? untrained.get() : null)
         .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);
   }
 
@@ -166,11 +175,13 @@ public final class ExperimentInitializer {
   }
 
   /** {@code inputTables}: number of tables with rates of feed-forward neurons. */
-  private TargetPlan plan(InitOptions options, int inputTables) {
+  private TargetPlan plan(InitOptions options, int inputTables, Supplier<StaticNetwork.Activity> untrained) {
     TargetPlan plan =
         options.targets() == null
             ? TargetPlan.generated(options.tasks() == 0 ? inputTables : options.tasks())
-            : options.neurons().embedded() ? embed(options.targets(), options.threads()) : TargetPlan.read(config, options.targets());
+            : options.neurons().embedded()
+                ? Embedding.plan(Embedding.withSigns(config, options.wiring()), options.targets(), untrained)
+                : TargetPlan.read(config, options.targets());
     if (options.tasks() != 0 && options.tasks() != plan.tasks()) {
       throw new ConfigException("tasks = %d: the target files contain %d".formatted(options.tasks(), plan.tasks()));
     }
@@ -181,15 +192,6 @@ public final class ExperimentInitializer {
               .formatted(inputTables, undisturbed));
     }
     return plan;
-  }
-
-  private TargetPlan embed(TargetSource source, int threads) {
-    NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
-    SynapseTable synapses = generator.staticSynapses();
-    return Embedding.plan(config, source, trial -> {
-      progress.advanced("matching neurons by rate", 0, 1);
-      return InitialPass.run(config, constants, synapses, threads, trial);
-    });
   }
 
   private NeuronConstants withNoise(NeuronConstants constants, double sig) {
@@ -211,7 +213,14 @@ public final class ExperimentInitializer {
   private List<NeuronTable> targets(
       ExperimentFiles files, TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity,
       List<String> notes) {
+    progress.advanced("targets", 0, 1);
     TargetCurrents currents = plan.currents(config, directory.plugins(), constants, staticSynapses, activity, notes);
+    if (around != null && currents instanceof RateTargets assumed) {
+      currents = new RateTargets(
+          assumed.rates(), MeasuredTransfers.of(assumed.transfers(), plan::isTrained, around, config), assumed.subtracted(),
+          assumed.origin());
+      notes.add("the currents for the recorded rates are then corrected by the rates that the neurons have in the untrained network");
+    }
     if (currents instanceof RateTargets ofRates) {
       TransferFile.write(files, ofRates.transfers());
       currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());

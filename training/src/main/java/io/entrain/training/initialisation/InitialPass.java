@@ -35,16 +35,10 @@ public final class InitialPass {
    */
   public static InitialActivity run(
       ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
-    return run(config, constants, staticSynapses, threads, 0);
-  }
-
-  /** {@code trial}: other trials than 0 have other initial potentials and other noise. */
-  static InitialActivity run(
-      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads, int trial) {
     NeuronRange all = new NeuronRange(0, constants.neurons());
     NetworkModel model = model(config, constants, staticSynapses, all);
     NetworkPart network = LocalNetworkPart.withoutLearning(Backend.processors(), model, all.split(threads), null);
-    return run(network, model, inputs(config, constants, trial), config.population(), config.samples().initialPass());
+    return run(network, model, inputs(config, constants, 0), config.population(), config.samples().initialPass());
   }
 
   /**
