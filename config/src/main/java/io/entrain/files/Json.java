@@ -22,10 +22,12 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.entrain.config.ConfigException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -62,6 +64,21 @@ public final class Json {
   /** A record as one line for a log or another process of Entrain. Unlike {@link #of}, this keeps NaN and infinite numbers, as texts. */
   public static String exactText(Object value) {
     return EXACT_MAPPER.valueToTree(value).toString();
+  }
+
+  /**
+   * Reads a file with an {@link #exactText}; empty if there is no such file.
+   *
+   * @throws DataFileException if it cannot be read, or is damaged
+   */
+  public static <T> Optional<T> readExact(Path file, Class<T> type) {
+    try {
+      return Files.exists(file) ? Optional.of(readExact(Files.readString(file), type)) : Optional.empty();
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    } catch (IllegalArgumentException e) {
+      throw new DataFileException(file, "is damaged", "restore it, or use a new directory", e);
+    }
   }
 
   /**

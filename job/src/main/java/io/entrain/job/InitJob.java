@@ -5,23 +5,28 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
+import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
 import io.entrain.files.RunLock;
+import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.method.CouplingSearch;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.method.FitSettings;
+import io.entrain.fit.network.BalancedParameters;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.LongSteps;
 import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.network.ParameterTexts;
 import io.entrain.fit.network.RecordedCouplings;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.rates.GivenRates;
@@ -29,6 +34,7 @@ import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.recordings.TargetSource;
 import io.entrain.request.InitRequest;
 import io.entrain.request.InitSources;
+import io.entrain.request.OptionGroup;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.LocalExperiment;
@@ -43,9 +49,11 @@ import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Creates the network, the stimulus and the targets of a data directory, and its parameter file if there is none. */
 public final class InitJob {
@@ -90,7 +98,8 @@ public final class InitJob {
     options = SourceResolver.resolve(sources);
     recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
-    estimates = recording.filter(_ -> !sources.embed)
+    boolean asConverted = sources.rows == null && sources.heldOutFold().isPresent();
+    estimates = recording.filter(_ -> !sources.embed || asConverted)
         .map(file -> new Estimates(TrainingSet.of(file, sources.heldOutFold().orElse(0), List.of())));
     boolean wholeRecording =
         sources.wiring == null && sources.connect == null && sources.neuronMap == null && options.neurons().equals(NeuronChoice.ALL);
@@ -110,24 +119,52 @@ public final class InitJob {
       refuseBin(bin <= 0, "must be above 0");
       refuseBin(rates.isEmpty(), "applies to firing rates, but `rates` names no file");
       refuseBin(recording.isPresent(), "is not needed: the file says how far its rows are apart");
-      refuseBin(request.sources.embed, "cannot be combined with `embed`; set learn_every to the time between two rows");
       refuseBin(request.sources.neuronMap != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    boolean hasFile = Files.exists(parameters);
     SourceResolver.requireSupported(request.sources, method);
-    if (method.hasHiddenPopulation()) {
-      requireHiddenPossible(Files.exists(parameters));
-    }
     reporter.outputs().reading(request.sources.files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
     CheckpointStore.requireOwnData(directory);
-    if (!Files.exists(parameters)) {
+    if (!hasFile) {
       request.settings().requireKnownKeys(directory);
+      NewParameterFile.requireEmpty(directory, NewParameterFile.filesOfNewJob(request.sources.files()));
     }
-    if (NewParameterFile.writeIfMissing(directory, this::parameters, NewParameterFile.filesOfNewJob(request.sources.files()))) {
-      String hint = rates.isPresent() ? "; in a new directory, `bin` chooses them for the rates" : "";
-      String description = bin != null || estimates.isPresent() ? "for the recording" : "with default parameters" + hint;
-      reporter.report(new ParametersCreated(parameters, description, List.of()));
+    BaseParameters own = BaseParameters.forInitialisation(directory, request.settings());
+    boolean setsTimes = own.sets("learn_every") || own.sets("train_duration");
+    boolean hasNetwork = hasFile && own.sets("Ncells") && (setsTimes || !request.sources.embed);
+    if (method.hasHiddenPopulation()) {
+      requireHiddenPossible(hasNetwork);
     }
+    boolean knowsTimes = bin != null || recording.isPresent() && (!hasFile || request.sources.neuronMap == null);
+    if (!hasNetwork && (knowsTimes || request.sources.embed)) {
+      refuseBin(!knowsTimes && !own.sets("learn_every"), "is needed to embed these rates: give the time between two of their rows");
+      return withParameters(() -> request.sources.embed ? balancedParameters(own) : parameters(), "for the recording");
+    } else if (bin != null && !own.sets("learn_every") && Math.abs(1000 * bin - own.after("").experiment().time().learnEveryMs()) > 1e-6) {
+      return withParameters(() -> timesOf(givenRates(1000 * bin)), "with the times of the rates");
+    } else if (NewParameterFile.writeIfMissing(directory, ConfigTemplate.DEFAULTS::text, _ -> true)) {
+      String hint = rates.isPresent() ? "; `bin` chooses them for the rates" : "";
+      reporter.report(new ParametersCreated(parameters, "with default parameters" + hint, List.of()));
+    }
+    return initialiseWithParameters();
+  }
+
+  /** Puts the chosen parameters before those of the user, if there are any. A refused embedding leaves no new file. */
+  private Result withParameters(Supplier<String> chosen, String description) {
+    Path file = request.directory.resolve(ConfigLoader.FILE_NAME);
+    Supplier<Result> work = () -> {
+      reporter.report(new ParametersCreated(file, description, List.of()));
+      return initialiseWithParameters();
+    };
+    return !request.sources.embed && NewParameterFile.writeIfMissing(request.directory, chosen, _ -> true)
+        ? work.get()
+        : NewParameterFile.prefixing(request.directory, chosen.get(), work);
+  }
+
+  private Result initialiseWithParameters() {
+    Path directory = request.directory;
+    Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
+    Double bin = request.binS;
     LoadedConfig loaded = ConfigLoader.inspect(directory, request.settings());
     double learnEveryMs = loaded.experiment().time().learnEveryMs();
     if (bin != null) {
@@ -145,7 +182,10 @@ public final class InitJob {
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
     Provenance provenance = Provenance.of(request.sources, learned, LearnedRecording.foldOf(request.sources));
     InitOptions chosen = complete.with(reporter.context().threadsFor(loaded.experiment())).with(request.settings());
-    return request.sources.embed || FitMethod.of(loaded.experiment()).hasHiddenPopulation()
+    if (request.sources.embed && estimates.isPresent()) {
+      return embed(estimates.get(), chosen, provenance, loaded.experiment());
+    }
+    return FitMethod.of(loaded.experiment()).hasHiddenPopulation()
         ? calibrate(chosen, provenance, loaded.experiment())
         : initialise(directory, chosen, provenance, reporter);
   }
@@ -190,6 +230,24 @@ public final class InitJob {
     }
   }
 
+  /** Of a recording with trials, an embedding learns the same denoised rates as a fit. */
+  private Result embed(Estimates known, InitOptions chosen, Provenance provenance, ExperimentConfig config) {
+    Path file = request.directory.resolve(ProvenanceFile.ESTIMATED_RATES);
+    reporter.outputs().reading(request.sources.files()).require(request.directory, ResultFiles.ESTIMATION);
+    SharedInitialisation.requireNoCheckpoints(request.directory, config);
+    EstimatedRates estimated = reporter.during("estimating the recorded rates", known::rates);
+    if (!EstimatedRatesFile.write(file, estimated, recording.orElseThrow(), AlignmentCheck.NONE)) {
+      return initialise(request.directory, chosen, provenance, reporter);
+    }
+    InitSources denoised = OptionGroup.copy(request.sources);
+    denoised.rates = List.of(file.toString());
+    denoised.fold = null;
+    denoised.dataset = null;
+    return initialise(
+        request.directory, SourceResolver.resolve(denoised).with(chosen.threads()).with(chosen.settings()),
+        Provenance.of(denoised, provenance.recording(), provenance.heldOutFold()), reporter);
+  }
+
   private static void refuseBin(boolean wrong, String rule) {
     if (wrong) {
       throw new ConfigException("`bin`: " + rule);
@@ -204,10 +262,27 @@ public final class InitJob {
         return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory)).getFirst();
       }).orElseGet(() -> parametersWithoutCouplings(estimated));
     }
+    return parametersWithoutCouplings(givenRates(1000 * Objects.requireNonNull(request.binS)));
+  }
+
+  private GivenRates givenRates(double rowMs) {
+    return GivenRates.read(rates.orElseThrow(), rowMs);
+  }
+
+  private static String timesOf(RatesToLearn learned) {
+    return "train_duration = %s\nlearn_every = %s\n"
+        .formatted(ParameterTexts.ms(learned.rows() * learned.rowMs()), ParameterTexts.ms(learned.rowMs()));
+  }
+
+  private String balancedParameters(BaseParameters own) {
     Double bin = request.binS;
-    return bin == null
-        ? ConfigTemplate.DEFAULTS.text()
-        : parametersWithoutCouplings(GivenRates.read(rates.orElseThrow(), 1000 * bin));
+    RatesToLearn learned = estimates.<RatesToLearn>map(known -> reporter.during("estimating the recorded rates", known::rates)).orElseGet(
+        () -> givenRates(
+            1000 * (bin != null
+                ? bin
+                : recording.map(file -> file.session().timing().binWidthS())
+                    .orElseGet(() -> own.after("").experiment().time().learnEveryMs() / 1000))));
+    return BalancedParameters.text(learned, own, options.wiring(), reporter.context()::threadsFor, reporter);
   }
 
   private String parametersWithoutCouplings(RatesToLearn learned) {

@@ -7,10 +7,13 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.TextFile;
+import io.entrain.result.provenance.ProvenanceFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,6 +44,31 @@ public final class NewParameterFile {
     Directories.create(directory);
     AtomicFile.writeText(file, content);
     return true;
+  }
+
+  /**
+   * Puts a text before the content of the parameter file, whose settings therefore stay valid, and does some work with it. If this is
+   * refused, the directory gets its earlier parameters again, or none.
+   */
+  static <T> T prefixing(Path directory, String text, Supplier<T> work) {
+    Path file = directory.resolve(ConfigLoader.FILE_NAME);
+    Optional<String> own;
+    try {
+      own = Files.exists(file) ? Optional.of(TextFile.readUnicode(file)) : Optional.empty();
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+    Directories.create(directory);
+    AtomicFile.writeText(file, text + own.map(lines -> "\n# The following settings take the place of those above.\n" + lines).orElse(""));
+    try {
+      return work.get();
+    } catch (ConfigException e) {
+      own.ifPresentOrElse(
+          lines -> AtomicFile.writeText(file, lines),
+          () -> Stream.of("seed.conf", "run.lock", ProvenanceFile.ESTIMATED_RATES, ConfigLoader.FILE_NAME).map(directory::resolve)
+              .forEach(Directories::remove));
+      throw e;
+    }
   }
 
   /** To catch mistyped paths, a directory without a parameter file may have only the expected files. */

@@ -7,7 +7,10 @@ import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.Condition;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.Json;
+import io.entrain.files.Sha256;
+import io.entrain.fit.data.RateTable;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.rates.GivenRates;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.CurrentTable;
 import io.entrain.recordings.FeedForwardSource;
@@ -19,6 +22,8 @@ import io.entrain.recordings.TargetSource.Sigma;
 import io.entrain.recordings.TargetSource.TimeAxis;
 import io.entrain.recordings.session.format.EdgeFile;
 import io.entrain.request.InitSources;
+import io.entrain.request.OptionGroup;
+import io.entrain.result.provenance.Provenance;
 import io.entrain.training.experiment.NeuronChoice;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.WiringOptions;
@@ -60,12 +65,20 @@ public final class SourceResolver {
     return sources.stimulus == null ? options : options.with(CurrentTable.read(sources.stimulus));
   }
 
+  /** Tells sources of rates from others by their content, wherever their files are, and also if a recording was converted again. */
+  static String fingerprint(InitSources sources) {
+    RateTable rates = GivenRates.read(Objects.requireNonNull(new SourceResolver(sources).targets()), 1).table();
+    InitSources others = OptionGroup.copy(sources);
+    others.rates = List.of();
+    List<String> flags = others.withFiles(Path.of(""), file -> Path.of(Provenance.Recording.of(file).sha256())).flags();
+    return Sha256.fingerprint(flags + " " + rates.neurons() + " " + Sha256.fingerprint(rates.stored()));
+  }
+
   private void requireEmbeddable() {
     refuse("`embed`", sources.rates.isEmpty(), "applies to firing rates, but `rates` names no file");
     String rule = "cannot be combined with `embed`, which chooses neurons and currents itself";
     refuse("`neuron_map`", sources.neuronMap != null, rule);
     refuse("`excitatory`", sources.excitatory != null, rule);
-    refuse("`static_wiring`", sources.staticWiring != null, rule);
     refuse("`sigma`", sources.sigma != null, rule);
     refuse("`keep_external_input`", sources.keepExternalInput, rule);
   }

@@ -25,6 +25,10 @@ import picocli.CommandLine.Option;
 public final class InitSources extends OptionGroup {
   public static final int DEFAULT_STIMULUS_LIMIT_GB = 1;
 
+  static final String DATASET_HELP = "Dataset in the target files (default: the only one).";
+  static final String TIME_AXIS_HELP = "Time axis of the datasets: first or last (default: found from the sizes).";
+  static final String ROWS_HELP = "Use only rows A to B of the files, counted from 0, B included.";
+
   private static final Pattern FOLD_DATASET = Pattern.compile("/?fold([1-9]\\d{0,8})/rates");
 
   @Section("Activity")
@@ -38,7 +42,7 @@ public final class InitSources extends OptionGroup {
   @Option(
       names = "--rates",
       paramLabel = "FILE",
-      description = "Firing rates (Hz) to learn; files as for --targets. They are converted to currents by Ricciardi's formula.")
+      description = "Firing rates (Hz) to learn; files as for --targets. They become currents by the transfer function of each cell.")
   public List<String> rates = List.of();
 
   @Option(
@@ -56,16 +60,13 @@ public final class InitSources extends OptionGroup {
   public @Nullable Path stimulus;
 
   @Section("How files are read")
-  @Option(names = "--dataset", paramLabel = "NAME", description = "Dataset in the target files (default: the only one).")
+  @Option(names = "--dataset", paramLabel = "NAME", description = DATASET_HELP)
   public @Nullable String dataset;
 
-  @Option(
-      names = "--time-axis",
-      paramLabel = "AXIS",
-      description = "Time axis of the datasets: first or last (default: found from the sizes).")
+  @Option(names = "--time-axis", paramLabel = "AXIS", description = TIME_AXIS_HELP)
   public @Nullable String timeAxis;
 
-  @Option(names = "--rows", paramLabel = "A:B", description = "Use only rows A to B of the files, counted from 0, B included.")
+  @Option(names = "--rows", paramLabel = "A:B", description = ROWS_HELP)
   public @Nullable String rows;
 
   @Option(
@@ -97,8 +98,8 @@ public final class InitSources extends OptionGroup {
   @Option(
       names = "--sigma",
       paramLabel = "X|F.h5:/NAME",
-      description = "Sigma in Ricciardi's formula: a number, or a dataset with one value per column; 0: no noise (default: measured in "
-          + "the initial pass; sig if K = 0).")
+      description = "Strength of the noise in the transfer function: a number, or a dataset with one value per column; 0: no noise "
+          + "(default: measured in the initial pass; sig if K = 0).")
   public @Nullable String sigma;
 
   @Option(
@@ -158,8 +159,7 @@ public final class InitSources extends OptionGroup {
 
   @Option(
       names = "--embed",
-      description = "Place the recorded neurons of --rates inside a larger balanced network: match them to excitatory neurons by rate, "
-          + "draw plastic synapses among them and from inhibitory neurons, and calibrate the targets with a pilot run.")
+      description = "Place the recorded neurons of --rates inside a larger balanced network: the first step of 'entrain embed'.")
   public boolean embed;
 
   /** The plugins that the parameters name generate this number of conditions; null: one. */

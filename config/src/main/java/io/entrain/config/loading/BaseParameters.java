@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
+import io.entrain.config.parsing.ParameterFile;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import java.nio.file.Files;
@@ -48,6 +49,21 @@ public final class BaseParameters {
    */
   public LoadedConfig with(GivenSettings given) {
     return new ParameterReading(given.over(settings, directory), directory).valid().load(BaseParameters::missingSeed);
+  }
+
+  /** Whether a parameter is set, and does not have its default. */
+  public boolean sets(String key) {
+    return settings.hasPath(key);
+  }
+
+  /**
+   * The parameters if this text stood before the settings. They have seed 1 unless they set one.
+   *
+   * @throws ConfigException if they are invalid
+   */
+  public LoadedConfig after(String text) {
+    Config chosen = ParameterFile.parse(text + "seed = 1", "chosen for the rates", directory);
+    return ParameterReading.ofNewNetwork(settings.withFallback(chosen), directory).load(BaseParameters::missingSeed);
   }
 
   /** How the parameters with other settings, which must include a seed, differ from those that a directory was initialised with. */

@@ -24,7 +24,9 @@ public enum ConfigTemplate {
   /** A shorter time before the targets, to be added to {@link #EVENTS}. */
   SETTLING,
   /** A network with hidden neurons that generates a recording after pulses, in place of {@link #RECORDING} and {@link #EVENTS}. */
-  PULSES;
+  PULSES,
+  /** A balanced network in which a recording is embedded. */
+  BALANCED;
 
   /** Column in which comments begin. */
   private static final int COMMENTS = 33;
