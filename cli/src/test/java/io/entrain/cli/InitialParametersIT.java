@@ -62,7 +62,8 @@ class InitialParametersIT {
   void shouldPointToTheBinIfDefaultsDoNotFitTheRates() {
     CommandRun initialised = CommandRun.of("init", data, "--rates", rates);
     assertThat(initialised.code()).isEqualTo(2);
-    assertThat(initialised.out()).contains("with default parameters; in a new directory, --bin chooses them for the rates");
-    assertRefused("--bin: is 20 ms, but learn_every is 10 ms; delete " + data, "init", data, "--rates", rates, "--bin", "20ms");
+    assertThat(initialised.out()).contains("with default parameters; --bin chooses them for the rates");
+    assertThat(CommandRun.of("init", data, "--rates", rates, "--bin", "20ms").out()).contains("entrain.conf for the recording");
+    assertRefused("--bin: is 10 ms, but learn_every is 20 ms; delete " + data, "init", data, "--rates", rates, "--bin", "10ms");
   }
 }
