@@ -32,6 +32,7 @@ import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.ConvertRequest;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.ExportRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.ImportRequest;
@@ -85,7 +86,7 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
       List.of(
           new Group(
               "Fit a recording", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
-              CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
+              CrossValidateRequest.class, EmbedRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
               AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class, ExportRequest.class,

@@ -11,6 +11,7 @@ import io.entrain.cluster.transfer.FileTree;
 import io.entrain.config.ConfigException;
 import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.InitRequest;
 import io.entrain.request.InitSources;
@@ -53,9 +54,9 @@ public final class JobSubmitter {
     String name = switch (request) {
       case FitRequest fit -> sender.provideForFit(directory, submission.as(), fit.recording, fit.spec);
       case CrossValidateRequest all -> sender.provideForFit(directory, submission.as(), all.recording, all.spec());
-      case InitRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
+      case InitRequest _,EmbedRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
       case SweepRequest _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
-      default -> sender.provide(directory, submission.as(), request instanceof InitRequest);
+      default -> sender.provide(directory, submission.as(), request.createsDirectory());
     };
     if (request instanceof PerturbRequest perturb && perturb.recording == null) {
       perturb.recording = local.flatMap(JobSubmitter::learnedRecording).orElse(null);

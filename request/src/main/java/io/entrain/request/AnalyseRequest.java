@@ -55,6 +55,10 @@ public final class AnalyseRequest extends Request {
 
   @Override
   void checkTogether() {
+    requireEven(trials);
+  }
+
+  static void requireEven(int trials) {
     if (trials % 2 != 0) {
       throw new ConfigException("trials = " + trials + ": must be an even number, at least 2, because halves of the trials are compared");
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** A request that a cluster can take. It works in one data directory, and can be repeated with the same result. */
 public abstract sealed class Submittable extends Request
-    permits CrossValidateRequest, FitRequest, InitRequest, PerturbRequest, SweepRequest, TestRequest {
+    permits CrossValidateRequest, EmbedRequest, FitRequest, InitRequest, PerturbRequest, SweepRequest, TestRequest {
   private static final String KIND = "kind";
 
   @JsonIgnore
@@ -63,6 +63,7 @@ public abstract sealed class Submittable extends Request
 
   /** Whether the job creates its data directory if there is none. */
   public final boolean createsDirectory() {
-    return this instanceof InitRequest || this instanceof FitRequest || this instanceof CrossValidateRequest;
+    return this instanceof InitRequest || this instanceof FitRequest || this instanceof CrossValidateRequest
+        || this instanceof EmbedRequest;
   }
 }

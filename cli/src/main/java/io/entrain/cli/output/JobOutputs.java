@@ -7,6 +7,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.job.AnalyseJob;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CompareRatesJob;
+import io.entrain.job.EmbedJob;
 import io.entrain.job.ExportJob;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.ImportJob;
@@ -31,6 +32,7 @@ import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.ConvertRequest;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.ExportRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.ImportRequest;
@@ -64,6 +66,7 @@ public final class JobOutputs implements JobOutput.Provider {
       return switch (result) {
         case FitJob.Result fit -> exitCode(((FitRequest) request).directory, fit.evaluation().isPresent(), fit.warnings());
         case CrossValidationJob.Result study -> exitCode(((CrossValidateRequest) request).directory, study.complete(), study.warnings());
+        case EmbedJob.Result embedded -> embedded.evaluation() == null ? ExitCode.INTERRUPTED : ExitCode.OK;
         case SweepJob.Result sweep -> SweepOutput.exitCode(sweep);
         default -> ExitCode.OK;
       };
@@ -94,6 +97,9 @@ public final class JobOutputs implements JobOutput.Provider {
         console.handleSignals(true);
         yield new Shown<>(console, context -> CrossValidationJob.run(all, context), (_, result) -> console.printAll(result, command));
       }
+      case EmbedRequest embed -> new Shown<>(
+          new EmbedOutput(screen, command, embed.directory, Format.parse(embed.format)), context -> EmbedJob.run(embed, context),
+          EmbedOutput::printAll);
       case SweepRequest sweep -> new Shown<>(
           new SweepOutput(screen, false, Format.parse(sweep.format)), context -> SweepJob.run(sweep, context),
           SweepOutput::print);

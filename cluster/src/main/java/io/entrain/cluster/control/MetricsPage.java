@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -146,10 +147,10 @@ final class MetricsPage implements AutoCloseable {
         "stage", run.jobProgress().stage());
   }
 
-  /** Only trainings and fits have loops of their own. */
+  /** Only trainings, fits and embeddings have loops of their own. */
   private RunGauge ofLoops(String name, String description, ToDoubleFunction<RunView.Progress> value) {
     return new RunGauge(
-        gauge(name, description), run -> run.settings().job() == null || run.settings().job().command().equals("fit"),
+        gauge(name, description), run -> run.settings().job() == null || Set.of("fit", "embed").contains(run.settings().job().command()),
         run -> value.applyAsDouble(run.progress()));
   }
 

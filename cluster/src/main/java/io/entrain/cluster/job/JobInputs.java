@@ -11,6 +11,7 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.SafeText;
 import io.entrain.job.variant.SweptParameter;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.InitRequest;
 import io.entrain.request.PerturbRequest;
@@ -61,6 +62,7 @@ public final class JobInputs {
     return switch (request) {
       case SweepRequest sweep -> Stream.concat(Stream.of(GivenSettings.NONE), sweptSettings(sweep)).toList();
       case InitRequest init -> List.of(new GivenSettings("set", init.set));
+      case EmbedRequest embed -> List.of(new GivenSettings("set", embed.set));
       case FitRequest fit -> List.of(new GivenSettings("set", fit.spec.set));
       case CrossValidateRequest all -> List.of(new GivenSettings("set", all.choices.set));
       case TestRequest _,PerturbRequest _ -> List.of(GivenSettings.NONE);

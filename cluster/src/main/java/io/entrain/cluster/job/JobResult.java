@@ -9,6 +9,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.job.CompareJob;
+import io.entrain.job.EmbedJob;
 import io.entrain.job.InitJob;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = JobResult.Initialised.class, name = "init"),
   @JsonSubTypes.Type(value = JobResult.Fitted.class, name = "fit"),
   @JsonSubTypes.Type(value = JobResult.CrossValidated.class, name = "cross-validate"),
+  @JsonSubTypes.Type(value = JobResult.Embedded.class, name = "embed"),
   @JsonSubTypes.Type(value = JobResult.Swept.class, name = "sweep"),
   @JsonSubTypes.Type(value = JobResult.Tested.class, name = "test"),
   @JsonSubTypes.Type(value = JobResult.Perturbed.class, name = "perturb")
@@ -124,6 +126,14 @@ public sealed interface JobResult {
           document -> new CrossValidated(
               fits, known(result.explained().mean()), known(result.explained().error()), known(result.psthBaseline().mean()),
               result.warnings(), Json.of(document)));
+    }
+  }
+
+  /** Of {@code embed}. */
+  record Embedded(int checkpointLoop, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
+    static Optional<JobResult> of(EmbedJob.Result result) {
+      return Optional.ofNullable(result.evaluation())
+          .map(evaluation -> new Embedded(evaluation.weights().loop(), result.warnings(), evaluation.document()));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.entrain.cluster.job;
 
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.job.EmbedJob;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -17,6 +18,7 @@ import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.InitRequest;
 import io.entrain.request.PerturbRequest;
@@ -67,6 +69,7 @@ final class JobStages {
       case InitRequest init -> Optional.of(JobResult.Initialised.of(shown(InitJob.run(init, context))));
       case FitRequest fit -> JobResult.Fitted.of(shown(FitJob.run(fit, context)));
       case CrossValidateRequest all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(all, context)));
+      case EmbedRequest embed -> JobResult.Embedded.of(shown(EmbedJob.run(embed, context)));
       case SweepRequest sweep -> JobResult.Swept.of(shown(SweepJob.run(sweep, context)));
       case TestRequest test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(test, context))));
       case PerturbRequest perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
