@@ -35,6 +35,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class OtherCellsIT {
     }
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @FieldSource("CELLS")
   void shouldFitARecordingWithItsCouplings(List<String> cells) throws IOException {
