@@ -2,11 +2,11 @@ package io.entrain.config;
 
 /** A parsed expression. It has only numbers, operations and the indices of variables, and nothing of the text that it was parsed from. */
 public sealed interface Formula {
-  Formula ZERO = new Constant(0);
-  Formula ONE = new Constant(1);
-
   /** A number in ms, mV and pA, or a product of them such as nS and pF. */
-  record Constant(double value) implements Formula {}
+  record Constant(double value) implements Formula {
+    public static final Constant ZERO = new Constant(0);
+    public static final Constant ONE = new Constant(1);
+  }
 
   /** The present value of a variable. */
   record Variable(int index) implements Formula {}

@@ -39,7 +39,7 @@ final class FloatEquationKernel {
     for (Assignment assignment : assignments) {
       Formula.Applied value = assignment.value() instanceof Formula.Applied applied
           ? applied
-          : new Formula.Applied(Operation.MULTIPLY, assignment.value(), Formula.ONE);
+          : new Formula.Applied(Operation.MULTIPLY, assignment.value(), Formula.Constant.ONE);
       translate(value, variables[assignment.variable()], 0, program);
     }
     return program.toArray(Instruction[]::new);

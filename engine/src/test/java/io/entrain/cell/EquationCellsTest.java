@@ -125,7 +125,7 @@ class EquationCellsTest {
     if (depth == 0 || random.nextInt(6) == 0) {
       return random.nextInt(4) == 0 ? new Formula.Constant(random.nextInt(-2, 3) / 2.0 - 0.25) : new Formula.Variable(random.nextInt(3));
     }
-    Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
+    Operation operation = List.of(Operation.values()).get(random.nextInt(Operation.values().length));
     return formula(random, depth - 1).with(operation, formula(random, depth - 1));
   }
 
@@ -149,7 +149,7 @@ class EquationCellsTest {
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 1, 2, 3, 4, 8, 9})
   void shouldComputeWholePowers(int exponent) {
-    Formula power = new Formula.Variable(0).with(Operation.ADD, Formula.ONE).with(Operation.POWER, new Formula.Constant(exponent));
+    Formula power = new Formula.Variable(0).with(Operation.ADD, Formula.Constant.ONE).with(Operation.POWER, new Formula.Constant(exponent));
     FloatEquationKernel kernel = new FloatEquationKernel(1, 1);
     kernel.variables[0][0] = -4;
     FloatEquationKernel.run(kernel.translate(List.of(new Assignment(0, power.with(Operation.ADD, power)))), 1);

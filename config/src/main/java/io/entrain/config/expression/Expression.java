@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Expression {
   /** Looks up the names in an expression. */
-  @FunctionalInterface
   public interface Scope {
     /** What {@code name} stands for; null if there is no such name. */
     @Nullable

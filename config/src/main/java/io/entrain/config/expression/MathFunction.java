@@ -34,7 +34,7 @@ record MathFunction(Operation operation) {
       throw new ValueException(written() + " takes one argument, not " + arguments.size());
     }
     Term x = arguments.getFirst();
-    return new Term(x.formula().with(operation, Formula.ZERO), result(x.dimension()));
+    return new Term(x.formula().with(operation, Formula.Constant.ZERO), result(x.dimension()));
   }
 
   private Term extreme(List<Term> arguments) throws ValueException {

@@ -188,7 +188,7 @@ final class EquationReader implements Expression.Scope {
     Formula margin = Equation.condition(threshold, this);
     requireFinite(margin);
     block.show(threshold, "");
-    step.add(new Assignment(CellEquations.ABOVE_THRESHOLD, margin.with(MAX, Formula.ZERO)));
+    step.add(new Assignment(CellEquations.ABOVE_THRESHOLD, margin.with(MAX, Formula.Constant.ZERO)));
     return step;
   }
 
@@ -253,13 +253,14 @@ final class EquationReader implements Expression.Scope {
   }
 
   private static Formula unlessRefractory(Formula potential) {
-    return potential.with(MULTIPLY, NOT_REFRACTORY).with(ADD, POTENTIAL.with(MULTIPLY, Formula.ONE.with(SUBTRACT, NOT_REFRACTORY)));
+    Formula held = POTENTIAL.with(MULTIPLY, Formula.Constant.ONE.with(SUBTRACT, NOT_REFRACTORY));
+    return potential.with(MULTIPLY, NOT_REFRACTORY).with(ADD, held);
   }
 
   /** Converts the potential to the unit of the equations, and back afterwards. */
   private static List<Assignment> scaled(List<Assignment> assignments, Formula scale) {
     List<Assignment> all = new ArrayList<>(assignments);
-    if (!scale.equals(Formula.ONE)) {
+    if (!scale.equals(Formula.Constant.ONE)) {
       all.addFirst(new Assignment(CellEquations.POTENTIAL, POTENTIAL.with(MULTIPLY, scale)));
       all.addLast(new Assignment(CellEquations.POTENTIAL, POTENTIAL.with(DIVIDE, scale)));
     }
