@@ -17,6 +17,7 @@ from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, FoldComparison, FoldEffects, cross_validate
 from .data_directory import Experiment
 from .document import Document
+from .embedding import EmbeddedNetwork, embed
 from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id, by_index
@@ -33,8 +34,8 @@ from .training import Training
 __version__ = "0.9.0"
 
 __all__ = [
-    "Cluster", "Comparison", "CrossValidation", "Document", "EntrainError", "EntrainWarning", "Experiment", "FittedNetwork",
-    "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run", "Scan", "Spikes",
-    "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "example_recording",
-    "fit", "import_run", "inspect", "open", "perturb",
+    "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",
+    "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run",
+    "Scan", "Spikes", "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate",
+    "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip
