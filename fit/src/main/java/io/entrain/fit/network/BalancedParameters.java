@@ -11,6 +11,7 @@ import io.entrain.network.EdgeList;
 import io.entrain.network.InitialActivity;
 import io.entrain.training.initialisation.Embedding;
 import io.entrain.training.initialisation.StaticNetwork;
+import io.entrain.training.initialisation.SynchronyCheck;
 import io.entrain.training.initialisation.WiringOptions;
 import io.entrain.training.plugin.PluginLoader;
 import java.util.Arrays;
@@ -18,6 +19,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,10 +70,11 @@ public final class BalancedParameters {
     chosen.chooseTimes(rates);
     chosen.chooseInputs(rates);
     chosen.setExternalInput(FIRST_INPUT);
+    chosen.values.put("white", "0");
     chosen.values.put("inhibitory", "\"-wpee\"");
     StaticNetwork network = new StaticNetwork(chosen.config(), wiring, PluginLoader.ofAnySource(), progress);
     double wantedHz = Math.clamp(rates.table().all().average().orElseThrow(), MIN_RATE_HZ, MAX_RATE_HZ);
-    InitialActivity activity = chosen.findExternalInput(network, wantedHz, threads.applyAsInt(chosen.config()));
+    InitialActivity activity = chosen.findNoise(() -> chosen.findExternalInput(network, wantedHz, threads.applyAsInt(chosen.config())));
     double ratio = activity.excitatoryRateHz() / activity.inhibitoryRateHz();
     if (ratio > 0 && ratio < 1) {
       chosen.values.put("inhibitory", "\"-" + ParameterTexts.rounded(ratio, 2) + "*wpee\"");
@@ -155,6 +158,19 @@ public final class BalancedParameters {
       }
     }
     return sum / rates.conditions() / rates.neurons() / rates.bins();
+  }
+
+  /** Adds noise until the neurons fire asynchronously, unless the user has set it. {@code search}: finds the input for this noise. */
+  private InitialActivity findNoise(Supplier<InitialActivity> search) {
+    InitialActivity activity = search.get();
+    for (double sig : SynchronyCheck.NOISE_STRENGTHS) {
+      if (own.sets("sig") || SynchronyCheck.isSafe(activity.synchrony())) {
+        break;
+      }
+      values.put("white", String.valueOf(sig));
+      activity = search.get();
+    }
+    return activity;
   }
 
   /**

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The balanced network in which a recording is to be embedded, before it has plastic synapses. */
 public final class StaticNetwork {
   private static final double MEASURED_S = 20;
+  /** Currents are measured after the burst with which a pass begins. */
+  private static final double SETTLING_MS = 200;
 
   /** The mean rate and the mean input of each neuron, with its external input, and for how long they were measured. */
   record Activity(double[] ratesHz, double[] inputs, double seconds) {}
@@ -44,7 +46,7 @@ public final class StaticNetwork {
     progress.advanced("simulating the untrained network", 0, 1);
     TimeConfig time = config.time();
     TimeConfig longer = new TimeConfig(
-        time.dtMs(), 0, 0, durationMs, time.learnEveryMs(), time.widMs(), 0, time.synapticDelayMs(), 0, time.feedForwardEveryMs());
+        time.dtMs(), 0, 0, durationMs, time.learnEveryMs(), time.widMs(), SETTLING_MS, time.synapticDelayMs(), 0, time.feedForwardEveryMs());
     ExperimentConfig pass = new ExperimentConfig(
         longer, Embedding.withSigns(config, wiring).population(), config.dynamics(), config.numerics(), config.generators(),
         config.samples(), config.seed(), config.digest());
