@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "  entrain embed my-data session.h5 --static-wiring synapses.csv --set cell_model=glif3"
     })
 public final class EmbedRequest extends Submittable {
-  public static final int DEFAULT_LOOPS_PER_CONDITION = 50;
+  public static final int DEFAULT_LOOPS_PER_CONDITION = 75;
   private static final int DEFAULT_TRIALS = 30;
 
   @Parameters(
