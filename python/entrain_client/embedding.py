@@ -39,7 +39,9 @@ class EmbeddedNetwork(Experiment):
         self.selectivity: Optional[Record] = self._analysed("analysis-selectivity.csv", result)
 
     def _analysed(self, name: str, result: Record) -> Optional[Record]:
-        return alignment.of(self.directory).labelled(read_table(self.directory / name)) if name in result.tables else None
+        if name not in result.tables:
+            return None
+        return alignment.of(self.directory).labelled(read_table(self.directory / name, whole_numbers=True))
 
     def __repr__(self) -> str:
         return repr(self.document)

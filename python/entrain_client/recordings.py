@@ -467,7 +467,7 @@ def compare(
 
 def mean_rate_scores(directory: Path) -> Record:
     """The stored comparison of a network with the mean rates that it has learned."""
-    return alignment.of(directory).labelled(read_table(directory / "comparison-mean-rates.csv"))
+    return alignment.of(directory).labelled(read_table(directory / "comparison-mean-rates.csv", whole_numbers=True))
 
 
 def read_comparison(directory: Path, folder: Path, warnings: List[Record]) -> Comparison:

@@ -19,6 +19,10 @@ MEANS_HZ = np.random.default_rng(0).permutation(np.linspace(2, 20, 20))
 RATES = MEANS_HZ * (1 + np.array([0.5, -0.2])[:, None, None] * np.linspace(0, 1, 20)[:, None] * np.resize([1, -1], 20))
 
 
+def small(**changes: Any) -> Dict[str, Any]:
+    return {**SMALL, **changes}
+
+
 class WithFolder(unittest.TestCase):
     folder: Path
 
@@ -29,9 +33,6 @@ class WithFolder(unittest.TestCase):
         cls.folder = Path(temporary.name)
         warnings.simplefilter("ignore", entrain.EntrainWarning)
 
-    def setUp(self) -> None:
-        warnings.simplefilter("ignore", entrain.EntrainWarning)
-
 
 class ArrayTest(WithFolder):
     network: entrain.EmbeddedNetwork
@@ -39,7 +40,7 @@ class ArrayTest(WithFolder):
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        cls.network = entrain.embed(cls.folder / "array", RATES, **{**SMALL, "nloops": 40, "trials": 10})
+        cls.network = entrain.embed(cls.folder / "array", RATES, **small(nloops=40, trials=10))
 
     def test_should_name_trained_neurons_by_their_columns_and_tell_the_others_apart(self) -> None:
         spikes = self.network.simulate(20, seed=1)
@@ -67,9 +68,9 @@ class ArrayTest(WithFolder):
         self.assertIsNone(self.network.comparison)
 
     def test_should_refuse_other_rates_and_parameters_for_a_trained_network(self) -> None:
-        for factor, options, message in ((2, {}, "other rates"), (1, {"seed": 2}, "another seed"), (1, {"bin": 0.01}, "bin")):
+        for factor, options, message in ((2, SMALL, "other rates"), (1, small(seed=2), "another seed"), (1, small(bin=0.01), "bin")):
             with self.assertRaisesRegex(entrain.EntrainError, f"has a trained network that has .*{message}"):
-                entrain.embed(self.network.directory, factor * RATES, **{**SMALL, **options})
+                entrain.embed(self.network.directory, factor * RATES, **options)
 
 
 class RecordingTest(WithFolder):
@@ -81,7 +82,7 @@ class RecordingTest(WithFolder):
 
     def test_should_keep_the_ids_in_every_table(self) -> None:
         ids = (2 + 3 * np.arange(20)).tolist()
-        network = entrain.embed(self.folder / "ids", self.recording("ids.h5", ids), **{**SMALL, "bin": None})
+        network = entrain.embed(self.folder / "ids", self.recording("ids.h5", ids), **small(bin=None))
         assert network.comparison is not None
         self.assertEqual(network.held_out_fold, 1)
         scores, spikes = network.comparison.neurons, network.simulate(2, seed=1)
@@ -95,7 +96,7 @@ class RecordingTest(WithFolder):
 
     def test_should_give_the_same_result_for_a_recording_that_was_converted_again(self) -> None:
         def embed() -> entrain.EmbeddedNetwork:
-            return entrain.embed(self.folder / "again", self.recording("again.h5", range(20)), **{**SMALL, "bin": None})
+            return entrain.embed(self.folder / "again", self.recording("again.h5", range(20)), **small(bin=None))
 
         first = embed()
         written = (first.directory / "spikes.h5").stat().st_mtime_ns
@@ -108,7 +109,7 @@ class ParametersTest(WithFolder):
         random = np.random.default_rng(1)
         excitatory = np.arange(N) % 4 > 0
         weights = (random.random((N, N)) < 0.2) * (1 - np.eye(N)) * random.lognormal(0, 0.5, (N, N)) * np.where(excitatory, 1, -5)
-        options = {**SMALL, "set": {"L": 8, "LX": 8}}
+        options = small(set={"L": 8, "LX": 8})
         network = entrain.embed(self.folder / "own", RATES, static_wiring=scipy.sparse.csr_matrix(weights), **options)
         np.testing.assert_allclose(network.static_synapses().to_matrix(), weights, rtol=1e-6)
         units = network.simulate(2).units
@@ -116,12 +117,12 @@ class ParametersTest(WithFolder):
         self.assertEqual(np.count_nonzero(excitatory[units.role == "trained"]), 20)
 
     def test_should_take_the_times_from_the_bin_if_other_parameters_are_set(self) -> None:
-        for name, own, embed, neurons in (
-                ("seeded", {}, False, 20), ("sized", dict(Ncells=20, K=0, L=4, sig=0.6), False, 20), ("embedded", dict(Ncells=N), True, N)):
+        cases: Dict[str, Dict[str, Any]] = {"seeded": {}, "sized": dict(Ncells=20, K=0, L=4, sig=0.6), "embedded": dict(Ncells=N)}
+        for name, own in cases.items():
             with self.subTest(name):
-                entrain.open(self.folder / name, seed=1, **own).init(rates=RATES, bin="20ms", embed=embed)
+                entrain.open(self.folder / name, seed=1, **own).init(rates=RATES, bin="20ms", embed=name == "embedded")
                 param = entrain.open(self.folder / name, seed=1, **own).param
-                self.assertEqual((param.seed, param.Ncells, param.learn_every, param.train_duration), (1, neurons, 20, 400))
+                self.assertEqual((param.seed, param.Ncells, param.learn_every, param.train_duration), (1, own.get("Ncells", 20), 20, 400))
 
     def test_should_leave_nothing_that_hinders_the_corrected_call(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "bin: is needed to embed these rates"):
