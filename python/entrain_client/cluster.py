@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import ssl
+import re
 import time
 import urllib.parse
 import uuid
@@ -17,9 +18,10 @@ from . import arguments, command, http_download, http_upload, jobs, scan_request
 from .arguments import Drive, Time
 from .command import EntrainError
 from .document import document_of
-from .given_tables import saved_perturbation
+from .given_tables import Array, Wiring, saved_perturbation, saved_sources
 from .http_connection import Connection, NoNodeAnswersError
-from .options import CrossValidateOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
+from .messages import folder_for_arguments
+from .options import CrossValidateOptions, EmbedOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
 from .signatures import Unpack, takes
 from .token_file import read_token
@@ -118,7 +120,7 @@ class Cluster:
     ) -> "Run":
         """Only a submission that may have something to send uses the ``entrain`` command, if there is one."""
         job = settings.get("job", {})
-        paths = [str(directory), *(job[field] for field in jobs.file_fields(job))]
+        paths = [str(directory), *(job[field] for field in jobs.file_fields(job)), *job.get("rates", ())]
         if send_as is not None or any(os.path.exists(path) for path in paths):
             if transfer.has_engine():
                 given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
@@ -169,6 +171,29 @@ class Cluster:
         """Lets the cluster do what :func:`cross_validate` does, and returns the run. Other options are those of :meth:`submit_fit`."""
         job = jobs.of("cross-validate", {"recording": recording, **arguments.fit(options, recording)})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
+
+    @takes(EmbedOptions)
+    def submit_embed(
+        self,
+        directory: Union[str, Path],
+        rates: Array,
+        *,
+        bin: Optional[Time] = None,  # noqa: A002
+        static_wiring: Wiring = None,
+        trials: Optional[int] = None,
+        priority: int = 0,
+        nodes: Optional[int] = None,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+        **options: "Unpack[EmbedOptions]",
+    ) -> "Run":
+        """Lets the cluster do what :func:`embed` does, and returns the run. Other options are those of :meth:`submit_fit`.
+
+        After a fetch, :func:`embed` with the same arguments returns the results at once.
+        """
+        given = {**options, "rates": rates, "static_wiring": static_wiring, "bin": _seconds(bin), "ntrials": trials}
+        with folder_for_arguments() as folder, saved_sources(Path(folder), given) as passed:
+            return self._submit(directory, {"job": jobs.of("embed", passed)}, priority, nodes, send_as, key)
 
     @takes(SweepOptions)
     def submit_sweep(
@@ -291,6 +316,15 @@ class Cluster:
 
     def _get_part(self, path: str) -> bytes:
         return self._connection.send("GET", path, {}, None, _checked)
+
+
+def _seconds(given: Optional[Time]) -> Optional[float]:
+    """The control API takes times as numbers of seconds."""
+    if not isinstance(given, str):
+        return given
+    if found := re.fullmatch(r"(\d*\.?\d+) *(m?)s", given.strip()):
+        return float(found[1]) / (1000 if found[2] else 1)
+    raise EntrainError(f"bin = {given!r}: must be a number of seconds, or a text such as '20ms'")
 
 
 def _number(value: object) -> object:

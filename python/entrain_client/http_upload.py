@@ -23,10 +23,12 @@ def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], setting
     if fits and not has_work(Path(given)):
         name = _provide_for_fit(cluster, given, send_as, job)
     else:
-        name = _provide(cluster, given, send_as, init=fits or job.get("kind") == "sweep" or bool(settings.get("init_tasks")))
+        name = _provide(cluster, given, send_as, init=fits or job.get("kind") in ("sweep", "embed") or bool(settings.get("init_tasks")))
     for field in jobs.file_fields(job):
         file = job[field]
         job[field] = _held(cluster, file, name) or _send_file(cluster, file, _folder_of(file))
+    if "rates" in job:
+        job["rates"] = [_held(cluster, file, name) or _send_file(cluster, file, _folder_of(file)) for file in job["rates"]]
     return name, {**settings, "job": job} if job else dict(settings)
 
 

@@ -41,6 +41,7 @@ FITS = [
     Case(None, dict(seed=4, nloops=4, no_couplings=True, no_variability=True), dict(no_variability=None, variability=False)),
     Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True)),
 ]
+EMBEDDING = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5"
 PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
 SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
@@ -74,6 +75,12 @@ CASES = {
         Case(None, dict(rates="tables.h5", dataset="rates", time_axis="first", bin="20ms", inputs="cues", set="seed = 1"), dict(bin=0.02)),
         Case(None, dict(rates="plain.h5", fold=1, embed=True, set="seed = 1, Ncells = 200, pree = 0.2, learn_every = 20 ms, "
                         "train_duration = 400 ms, dt = 0.5 ms, refrac = 0.5 ms")),
+    ],
+    "embed": [
+        Case(None, dict(fold=2, seed=1, set=EMBEDDING, nloops=4, ntrials=2, format="svg", connect="from.role == 'trained'")),
+        Case(None, dict(
+            dataset="rates", time_axis="first", rows="2:11", bin="20ms", seed=1, set=EMBEDDING, nloops=2, ntrials=2,
+            static_wiring="synapses.csv")),
     ],
     "sweep": [Case("plain", dict(set="penlambda = 0.4, 0.8", seeds=2, nloops=2, ntrials=2, format="svg"))],
     "train": [
@@ -137,8 +144,12 @@ class CoverageTest(unittest.TestCase):
         # A cluster refuses the seed of a perturbation, because it needs a folder on this machine.
         declared = {**options.JOB_FIELDS, "init": {**options.JOB_FIELDS["init"], **options.InitOptions.__annotations__}}
         for kind, names in declared.items():
-            tried = {name for case in CASES[kind] for name in case.flags} | {"recording", "threads"}
+            tried = {name for case in CASES[kind] for name in case.flags} | {"recording", "rates", "threads"}
             self.assertEqual(set(names) - tried, {"seed"} if kind == "perturb" else set(), kind)
+
+
+def _source(kind: str, case: Case) -> str:
+    return "session.h5" if kind != "embed" else "tables.h5" if "bin" in case.flags else "plain.h5"
 
 
 class OptionsTest(unittest.TestCase):
@@ -187,12 +198,12 @@ class OptionsTest(unittest.TestCase):
     @staticmethod
     def words(kind: str, case: Case, directory: Path) -> List[object]:
         flags = ["--" + name.replace("_", "-") + ("" if value is True else f"={value}") for name, value in case.flags.items()]
-        return [directory, *(["session.h5"] if kind in ("fit", "cross-validate") else []), *flags]
+        return [directory, *([_source(kind, case)] if kind in ("fit", "cross-validate", "embed") else []), *flags]
 
     @staticmethod
     def keywords(kind: str, case: Case) -> Dict[str, Any]:
         given = {name: value for name, value in {**case.flags, **case.python}.items() if value is not None}
-        if kind in ("test", "perturb", "sweep"):
+        if kind in ("test", "perturb", "sweep", "embed"):
             given["trials"] = given.pop("ntrials", None)
         return {"no_plot": False, **given} if kind in ("test", "perturb") else given
 
@@ -207,8 +218,8 @@ class OptionsTest(unittest.TestCase):
 
     def in_python(self, kind: str, case: Case, directory: Path) -> Path:
         given, network = self.keywords(kind, case), entrain.Experiment(directory)
-        if kind in ("fit", "cross-validate"):
-            getattr(entrain, kind.replace("-", "_"))(directory, "session.h5", **given)
+        if kind in ("fit", "cross-validate", "embed"):
+            getattr(entrain, kind.replace("-", "_"))(directory, _source(kind, case), **given)
         elif kind == "sweep":
             network.sweep(2, seeds=2, trials=2, format="svg", penlambda=[0.4, 0.8])
         elif kind == "train":
@@ -225,6 +236,8 @@ class OptionsTest(unittest.TestCase):
         if kind in ("fit", "cross-validate"):
             submit: Any = self.cluster.submit_fit if kind == "fit" else self.cluster.submit_cross_validation
             job = submit(directory, "session.h5", **given)
+        elif kind == "embed":
+            job = self.cluster.submit_embed(directory, _source(kind, case), **given)
         elif kind == "train":
             settings: Dict[str, Any] = {"checkpoint_seconds": 3600} if given.pop("checkpoint_every", None) else {}
             job = self.cluster.submit(directory, given.pop("nloops", None), **given, **settings)
