@@ -61,9 +61,11 @@ final class CompareFoldsDocument {
         "", x, "difference (points)",
         List.of(
             Series.level("", Colours.BLACK, x, 0).dashed(),
-            Series.level("mean \u00b1 s.e.", Colours.DARK_GREY, x, 100 * result.difference().mean()).withErrors(new double[] {error, error}),
+            Series.level("mean \u00b1 s.e.", Colours.DARK_GREY, x, 100 * result.difference().mean())
+                .withErrors(new double[] {error, error}),
             Series.points("", Colours.BLACK, folds, inPercent(result, Pair::difference))));
-    return Figure.of("folds", "Two cross-validations", "Held-out scores of each fold", Grid.of(2, ROW_PT, List.of(), List.of(scores, differences)));
+    return Figure
+        .of("folds", "Two cross-validations", "Held-out scores of each fold", Grid.of(2, ROW_PT, List.of(), List.of(scores, differences)));
   }
 
   private static String name(Path directory) {
