@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 public final class EmbedJob {
   private static final String FILE = "embedding.json";
 
+  /** Each condition has at least this number of loops, and at most as many as trials of this duration need. */
+  private static final int MIN_LOOPS = 50;
+  private static final double SHORTEST_S = 0.5;
+
   /** The tables of the result. Later comparisons and analyses replace them. */
   private static final List<String> TABLES =
       List.of("comparison-mean-rates.csv", "analysis-components.csv", "analysis-selectivity.csv", "comparison-variance.csv");
@@ -164,7 +168,9 @@ public final class EmbedJob {
 
   private TrainJob.Result train(ExperimentDirectory opened) {
     int conditions = Experiment.read(opened).trainedTasks().size();
-    int loops = Objects.requireNonNullElse(request.loops, EmbedRequest.DEFAULT_LOOPS_PER_CONDITION * conditions);
+    double trialS = opened.loaded().experiment().time().trainDurationMs() / 1000;
+    int perCondition = Math.max(MIN_LOOPS, (int) Math.ceil(EmbedRequest.TRAINED_SECONDS / Math.max(SHORTEST_S, trialS)));
+    int loops = Objects.requireNonNullElse(request.loops, perCondition * conditions);
     TrainOptions options = new TrainOptions(loops, loops, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     return TrainJob.run(new TrainJob.Request(directory, options, true), opened, reporter.context());
   }

@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
       "  entrain embed my-data session.h5 --static-wiring synapses.csv --set cell_model=glif3"
     })
 public final class EmbedRequest extends Submittable {
-  public static final int DEFAULT_LOOPS_PER_CONDITION = 75;
+  /** The errors of the learned rates fall with the time for which each condition is trained, so short trials need more loops. */
+  public static final int TRAINED_SECONDS = 150;
   private static final int DEFAULT_TRIALS = 30;
 
   @Parameters(
@@ -55,7 +56,7 @@ public final class EmbedRequest extends Submittable {
 
   @Option(
       names = {"-n", "--nloops"}, paramLabel = "N", converter = OptionConverters.Positive.class,
-      description = "Number of training loops (default: " + DEFAULT_LOOPS_PER_CONDITION + " for each condition).")
+      description = "Number of training loops (default: as many as train each condition for " + TRAINED_SECONDS + " s).")
   public @Nullable Integer loops;
 
   @Option(

@@ -46,7 +46,8 @@ public final class StaticNetwork {
     progress.advanced("simulating the untrained network", 0, 1);
     TimeConfig time = config.time();
     TimeConfig longer = new TimeConfig(
-        time.dtMs(), 0, 0, durationMs, time.learnEveryMs(), time.widMs(), SETTLING_MS, time.synapticDelayMs(), 0, time.feedForwardEveryMs());
+        time.dtMs(), 0, 0, durationMs, time.learnEveryMs(), time.widMs(), SETTLING_MS, time.synapticDelayMs(), 0,
+        time.feedForwardEveryMs());
     ExperimentConfig pass = new ExperimentConfig(
         longer, Embedding.withSigns(config, wiring).population(), config.dynamics(), config.numerics(), config.generators(),
         config.samples(), config.seed(), config.digest());
