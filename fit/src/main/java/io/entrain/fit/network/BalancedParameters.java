@@ -67,6 +67,7 @@ public final class BalancedParameters {
     BalancedParameters chosen = new BalancedParameters(own);
     RatesToLearn rates = recorded.undisturbed();
     wiring.fixed().ifPresentOrElse(chosen::takeSize, () -> chosen.chooseSize(rates.neurons()));
+    chosen.values.put("recorded", String.valueOf(rates.neurons()));
     chosen.chooseTimes(rates);
     chosen.chooseInputs(rates);
     chosen.setExternalInput(FIRST_INPUT);
@@ -184,6 +185,7 @@ public final class BalancedParameters {
         return Math.abs(excessHz) / Math.max(activity.excitatoryRateHz(), activity.excitatoryRateHz() - excessHz);
       }
     }
+
     int passes = Stream.of("jx", "X_bale", "X_bali").anyMatch(own::sets) ? 1 : MAX_PASSES;
     Pass weak = null;
     Pass strong = null;
