@@ -9,6 +9,7 @@ import io.entrain.cli.output.Screen;
 import io.entrain.cli.plot.Format;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.ImportRequest;
 import io.entrain.request.InitRequest;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Command;
 @Command
 public class JobCommand extends BaseCommand {
   /** The commands that have a brief result. */
-  private static final Set<Class<?>> BRIEF = Set.of(FitRequest.class, CrossValidateRequest.class, PerturbRequest.class);
+  private static final Set<Class<?>> BRIEF =
+      Set.of(FitRequest.class, CrossValidateRequest.class, EmbedRequest.class, PerturbRequest.class);
 
   final Request request;
   final SharedOptions.Threads threads = new SharedOptions.Threads();
