@@ -124,6 +124,11 @@ class ParametersTest(WithFolder):
                 param = entrain.open(self.folder / name, seed=1, **own).param
                 self.assertEqual((param.seed, param.Ncells, param.learn_every, param.train_duration), (1, own.get("Ncells", 20), 20, 400))
 
+    def test_should_choose_nothing_for_a_whole_network(self) -> None:
+        network = entrain.open(self.folder / "whole", seed=1, Ncells=N, pree=0.5, jx="0.2*sqrtK", train_duration=400, learn_every=20)
+        network.init(rates=RATES, embed=True)
+        self.assertEqual((network.param.LX, network.param.dt, np.isfinite(network.targets()[0, 0]).sum()), (0, 0.1, 20))
+
     def test_should_leave_nothing_that_hinders_the_corrected_call(self) -> None:
         with self.assertRaisesRegex(entrain.EntrainError, "bin: is needed to embed these rates"):
             entrain.embed(self.folder / "refused", RATES)

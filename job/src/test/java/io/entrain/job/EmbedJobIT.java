@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EmbedJobIT {
-  private static final int NEURONS = 100;
   private static final int ROWS = 40;
 
   @TempDir
@@ -53,10 +53,10 @@ class EmbedJobIT {
   }
 
   /** Ramps around log-normal mean rates, in two conditions. */
-  private EmbedRequest request(String name, int loops, int trials, String... settings) {
+  private EmbedRequest request(String name, int neurons, @Nullable Integer loops, int trials, String... settings) {
     Random random = new Random(1);
-    double[][][] ratesHz = new double[2][ROWS][NEURONS];
-    for (int neuron = 0; neuron < NEURONS; neuron++) {
+    double[][][] ratesHz = new double[2][ROWS][neurons];
+    for (int neuron = 0; neuron < neurons; neuron++) {
       double meanHz = 6 * StrictMath.exp(0.6 * random.nextGaussian());
       for (double[][] condition : ratesHz) {
         double slope = 0.7 * random.nextGaussian();
@@ -86,28 +86,27 @@ class EmbedJobIT {
   void shouldContinueAfterAnInterruptionWithTheSameResult() {
     String small = "Ncells = 240, L = 8, LX = 8";
     Listener stopping = new Listener(3);
-    assertThat(run(request("stopped", 6, 2, small), 1, stopping).evaluation()).isNull();
+    assertThat(run(request("stopped", 20, 6, 2, small), 1, stopping).evaluation()).isNull();
     Listener continuing = new Listener(0);
-    EmbedJob.Result continued = run(request("stopped", 6, 2, small), 1, continuing);
+    EmbedJob.Result continued = run(request("stopped", 20, 6, 2, small), 1, continuing);
     assertThat(continuing.loops).containsExactly(4, 5, 6);
     assertThat(Objects.requireNonNull(continued.evaluation()))
-        .isEqualTo(run(request("whole", 6, 2, small), 2, new Listener(0)).evaluation());
+        .isEqualTo(run(request("whole", 20, 6, 2, small), 2, new Listener(0)).evaluation());
     Listener repeating = new Listener(0);
-    assertThat(run(request("stopped", 6, 2, small), 1, repeating).evaluation().weights()).isEqualTo(continued.evaluation().weights());
+    assertThat(run(request("stopped", 20, 6, 2, small), 1, repeating).evaluation().weights()).isEqualTo(continued.evaluation().weights());
     assertThat(repeating.loops).isEmpty();
     assertThat(repeating.analyses).isEmpty();
   }
 
-  /** Without the measured curve, the neurons miss their rates by far. */
   @Tag("slow")
   @Test
-  void shouldGiveASmallNetworkTheRecordedRatesAndSelectivity() {
-    EmbedRequest request = request("small", 100, 30, "Ncells = 800");
+  void shouldGiveTheChosenNetworkTheRecordedRatesAndSelectivity() {
+    EmbedRequest request = request("chosen", 600, null, 30);
     Listener listener = new Listener(0);
     run(request, 1, listener);
     assertThat(CompareRatesJob.run(request.directory, 100, JobContext.local(1, JobListener.NONE)).scores()).hasSize(2).allSatisfy(score -> {
-      assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(10));
-      assertThat(score.explained()).isGreaterThan(0.6);
+      assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(20));
+      assertThat(score.explainedAroundMean()).isGreaterThan(0.85);
     });
     List<Selectivity> selectivity = listener.analyses.getFirst().analysis().selectivity();
     assertThat(selectivity).extracting(Selectivity::population).startsWith("recorded", "trained");

@@ -135,13 +135,7 @@ class OptionsLearnIT {
   @Test
   void shouldEmbedARecording() throws IOException {
     Path recording = recording();
-    initialise("""
-        jx = "0.12*sqrtK", learn_every = 20 ms, wpee = "2*tau_meme/(1.5*sqrtK)", wpei = "-wpee*6.5/12", penlambda = 0.04, penmu = 8
-        plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 32 }
-        LX = 300, penlamFF = 2, feedforward_every = 20 ms, feedforward_rates.args { tasks = 2, mu = 10 Hz, sig = 0.4 }
-        seed = 1, Ncells = 600, pree = 0.4, L = 32, sig = 0.2, dt = 0.2 ms, refrac = 0.2 ms
-        stim_on = 200 ms, stim_off = 300 ms, u0_skip_time = 300 ms, train_duration = 2500 ms
-        """, InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
+    initialise("seed = 1, Ncells = 600", InitSources.ofLines(List.of("--rates=" + recording, "--fold=1", "--embed")));
     train(60);
     TestJob.run(populateCommand(new TestRequest(), directory.toString(), "-n=60", "--spikes=all"), context);
     assertThat(CompareRatesJob.run(directory, 100, context).scores()).hasSize(4).allSatisfy(score -> {
