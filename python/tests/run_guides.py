@@ -8,8 +8,11 @@ import subprocess
 import sys
 from pathlib import Path
 
+import h5py
+import numpy as np
+
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes")
+PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells")
 
 
 def code(page: str) -> str:
@@ -28,10 +31,19 @@ def run(pages: "list[str]") -> "tuple[str, dict[Path, int]]":
     return printed.getvalue(), {file: file.stat().st_mtime_ns for file in Path().rglob("*ckpt*")}
 
 
+def write_psths() -> None:
+    """Short ramps stand in for the files that the page on embedding asks its readers to download."""
+    random = np.random.default_rng(1)
+    for side in ("left", "right"):
+        with h5py.File(f"movingrate_Pyr1Hz_lick{side}.jld", "w") as file:
+            file["Pyr"] = np.linspace(random.uniform(2, 12, 60), random.uniform(2, 12, 60), 40)
+
+
 def main(pages: "list[str]") -> None:
     for example, folder in (("two-areas", "two-areas"), ("recording", "session")):
         subprocess.run([sys.executable, ROOT / f"examples/{example}/make_session.py", folder], check=True)
     shutil.copytree(ROOT / "examples/connectome", "my-connectome")
+    write_psths()
     (first, checkpoints), (second, later) = run(pages), run(pages)
     assert first == second, f"the first run has printed\n{first}\nand the second one\n{second}"
     assert checkpoints and checkpoints == later, f"the second run has trained: {sorted(later.items() - checkpoints.items())}"
