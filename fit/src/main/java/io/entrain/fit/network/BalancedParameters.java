@@ -180,7 +180,7 @@ public final class BalancedParameters {
    */
   private InitialActivity findExternalInput(StaticNetwork network, double wantedHz, int threads) {
     record Pass(double input, InitialActivity activity, double excessHz) {
-      /** From 0 to 1; a silent network is worse than any other. */
+      // From 0 to 1; a silent network is worse than any other.
       double error() {
         return Math.abs(excessHz) / Math.max(activity.excitatoryRateHz(), activity.excitatoryRateHz() - excessHz);
       }
