@@ -5,6 +5,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LearningRule;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.EventPulses;
@@ -16,6 +17,7 @@ import io.entrain.network.NeuronTable;
 import io.entrain.network.PermittedSynapses;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.TargetSource;
 import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +82,7 @@ public final class ExperimentInitializer {
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     Lazy<StaticNetwork.Activity> untrained = new Lazy<>(
         () -> new StaticNetwork(config, options.wiring(), directory.plugins(), progress).measure(config, options.threads()));
-    TargetPlan all = plan(options, inputs.tables(), untrained::get);
+    TargetPlan all = plan(options, inputs.tables(), untrained);
     List<String> notes = new ArrayList<>();
     AttributeTable known = NeuronAttributes.of(directory.path(), all, RecordedUnits.of(config).count(), notes::add);
     if (options.neurons().embedded()) {
@@ -149,7 +152,7 @@ public final class ExperimentInitializer {
     if (config.population().feedForward() > 0) {
       files.writeFeedForwardRates(feedForwardRates);
     }
-    List<NeuronTable> targets = targets(files, plan, constants, staticSynapses, activity, notes);
+    List<NeuronTable> targets = targets(files, plan, constants, staticSynapses, activity, options.threads(), notes);
     if (options.refinement() != TargetRefinement.NONE) {
       Experiment draft =
           Experiment.of(
@@ -210,14 +213,25 @@ public final class ExperimentInitializer {
     return activity;
   }
 
+  /** Whether so few neurons of a balanced network learn rates that the untrained network shows their noise, and no sigma is given. */
+  private boolean keepsItsNoise(TargetPlan plan) {
+    int neurons = config.population().neurons();
+    return config.dynamics().synapses().k() > 0 && config.dynamics().learning().rule() != LearningRule.ORIGINAL
+        && plan.recording().orElseThrow().source().activity() instanceof TargetSource.Activity.Rates(var sigma, boolean subtracted)
+        && sigma instanceof TargetSource.Sigma.Measured && subtracted
+        && 2 * IntStream.range(0, neurons).filter(plan::isTrained).count() <= neurons;
+  }
+
   private List<NeuronTable> targets(
       ExperimentFiles files, TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity,
-      List<String> notes) {
+      int threads, List<String> notes) {
     progress.advanced("targets", 0, 1);
     TargetCurrents currents = plan.currents(config, directory.plugins(), constants, staticSynapses, activity, notes);
-    if (around != null && currents instanceof RateTargets assumed) {
+    if (currents instanceof RateTargets assumed && (around != null || keepsItsNoise(plan))) {
+      StaticNetwork.Activity untrained =
+          around != null ? around : StaticNetwork.measure(config, constants, staticSynapses, threads, progress);
       currents = new RateTargets(
-          assumed.rates(), MeasuredTransfers.of(assumed.transfers(), plan::isTrained, around, config), assumed.subtracted(),
+          assumed.rates(), MeasuredTransfers.of(assumed.transfers(), plan::isTrained, untrained, config), assumed.subtracted(),
           assumed.origin());
       notes.add("the currents for the recorded rates are then corrected by the rates that the neurons have in the untrained network");
     }

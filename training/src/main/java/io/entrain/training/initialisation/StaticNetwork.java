@@ -1,6 +1,7 @@
 package io.entrain.training.initialisation;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.Vectors;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The balanced network in which a recording is to be embedded, before it has plastic synapses. */
 public final class StaticNetwork {
+  private static final String PHASE = "simulating the untrained network";
   private static final double MEASURED_S = 20;
   /** Currents are measured after the burst with which a pass begins. */
   private static final double SETTLING_MS = 200;
@@ -41,24 +43,35 @@ public final class StaticNetwork {
     synapses = new WiringChoice(signed, generator, fixed, AttributeTable.ofRows(neurons), PermittedSynapses.ALL).staticSynapses();
   }
 
-  /** Runs an initial pass. The parameters may differ from those of the synapses in the external input. */
+  /** Runs an initial pass. The parameters may differ from those of the synapses in the external input and the noise. */
   public InitialActivity run(ExperimentConfig config, double durationMs, int threads) {
-    progress.advanced("simulating the untrained network", 0, 1);
+    progress.advanced(PHASE, 0, 1);
+    ExperimentConfig signed = Embedding.withSigns(config, wiring);
+    return InitialPass.run(lasting(signed, durationMs), ConstantsFactory.of(signed, plugins), synapses, threads);
+  }
+
+  Activity measure(ExperimentConfig config, int threads) {
+    ExperimentConfig signed = Embedding.withSigns(config, wiring);
+    return measure(signed, ConstantsFactory.of(signed, plugins), synapses, threads, progress);
+  }
+
+  /** Measures any network in one long pass, because each pass begins with a burst. */
+  static Activity measure(
+      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable synapses, int threads, ProgressListener progress) {
+    progress.advanced(PHASE, 0, 1);
+    InitialActivity pass = InitialPass.run(lasting(config, 1000 * MEASURED_S), constants, synapses, threads);
+    double[] inputs = constants.synapses().externalInput().clone();
+    Vectors.addScaled(inputs, pass.meanCurrent(), 1);
+    return new Activity(Vectors.of(inputs.length, neuron -> pass.spikeCounts()[neuron] / MEASURED_S), inputs, MEASURED_S);
+  }
+
+  private static ExperimentConfig lasting(ExperimentConfig config, double durationMs) {
     TimeConfig time = config.time();
     TimeConfig longer = new TimeConfig(
         time.dtMs(), 0, 0, durationMs, time.learnEveryMs(), time.widMs(), SETTLING_MS, time.synapticDelayMs(), 0,
         time.feedForwardEveryMs());
-    ExperimentConfig pass = new ExperimentConfig(
-        longer, Embedding.withSigns(config, wiring).population(), config.dynamics(), config.numerics(), config.generators(),
-        config.samples(), config.seed(), config.digest());
-    return InitialPass.run(pass, ConstantsFactory.of(pass, plugins), synapses, threads);
-  }
-
-  /** Measures in one long pass, because each pass begins with a burst. */
-  Activity measure(ExperimentConfig config, int threads) {
-    InitialActivity pass = run(config, 1000 * MEASURED_S, threads);
-    double[] inputs = ConstantsFactory.of(Embedding.withSigns(config, wiring), plugins).synapses().externalInput().clone();
-    Vectors.addScaled(inputs, pass.meanCurrent(), 1);
-    return new Activity(Vectors.of(inputs.length, neuron -> pass.spikeCounts()[neuron] / MEASURED_S), inputs, MEASURED_S);
+    return new ExperimentConfig(
+        longer, config.population(), config.dynamics(), config.numerics(), config.generators(), config.samples(), config.seed(),
+        config.digest());
   }
 }
