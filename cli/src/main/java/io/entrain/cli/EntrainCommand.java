@@ -86,11 +86,11 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
       List.of(
           new Group(
               "Fit a recording", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
-              CrossValidateRequest.class, EmbedRequest.class, PerturbRequest.class, ReportRequest.class),
+              CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
-              AnalyseRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class, ExportRequest.class,
-              ImportRequest.class, ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
+              AnalyseRequest.class, EmbedRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class,
+              ExportRequest.class, ImportRequest.class, ResultsRequest.class, ParamCommand.class, ShellCommand.class, ExampleCommand.class),
           new Group(
               "Run a cluster", NodeCommand.class, CertsCommand.class, AccessCommand.class, NodesCommand.class, NodesCommand.Drain.class),
           new Group(
