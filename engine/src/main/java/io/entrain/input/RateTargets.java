@@ -13,6 +13,11 @@ import io.entrain.config.ConfigException;
  */
 public record RateTargets(TargetCurrents rates, TransferFunction[] transfers, double[] subtracted, String origin)
     implements TargetCurrents {
+  /** The targets of the same rates with other transfer functions. */
+  public RateTargets with(TransferFunction[] others) {
+    return new RateTargets(rates, others, subtracted, origin);
+  }
+
   @Override
   public void draw(int task, int neuron, double[] rows) {
     rates.draw(task, neuron, rows);

@@ -52,6 +52,12 @@ public record SimulatedTransfer(double[] inputs, double[] ratesHz, double deadTi
     return new SimulatedTransfer(Arrays.copyOf(keptInputs, last + 1), Arrays.copyOf(keptHz, last + 1), deadTimeMs);
   }
 
+  /** The same function with a multiple of each free rate. */
+  public SimulatedTransfer withFreeRates(double factor) {
+    double[] scaledHz = Arrays.stream(ratesHz).map(rateHz -> rateOfFree(factor * root(rateHz) * root(rateHz), deadTimeMs)).toArray();
+    return new SimulatedTransfer(inputs, scaledHz, deadTimeMs);
+  }
+
   public double highestHz() {
     return ratesHz[ratesHz.length - 1];
   }

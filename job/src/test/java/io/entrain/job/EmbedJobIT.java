@@ -105,7 +105,7 @@ class EmbedJobIT {
     Listener listener = new Listener(0);
     run(request, 1, listener);
     assertThat(CompareRatesJob.run(request.directory, 100, JobContext.local(1, JobListener.NONE)).scores()).hasSize(2).allSatisfy(score -> {
-      assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(20));
+      assertThat(score.networkHz()).isCloseTo(score.recordedHz(), withinPercentage(10));
       assertThat(score.explainedAroundMean()).isGreaterThan(0.85);
     });
     List<Selectivity> selectivity = listener.analyses.getFirst().analysis().selectivity();

@@ -38,6 +38,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -145,26 +146,27 @@ public final class ExperimentInitializer {
     if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {
       notes.add(ExperimentFiles.DRAWN_STIMULUS);
     }
-    List<SparseRates> feedForwardRates = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
-    if (feedForwardRates.size() > 1) {
-      feedForwardRates = Stimulation.completed(feedForwardRates, stimulations);
-    }
+    List<SparseRates> undisturbed = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
+    List<SparseRates> feedForwardRates = undisturbed.size() > 1 ? Stimulation.completed(undisturbed, stimulations) : undisturbed;
     if (config.population().feedForward() > 0) {
       files.writeFeedForwardRates(feedForwardRates);
     }
-    List<NeuronTable> targets = targets(files, plan, constants, staticSynapses, activity, options.threads(), notes);
-    if (options.refinement() != TargetRefinement.NONE) {
-      Experiment draft =
-          Experiment.of(
-              config, constants, staticSynapses, plasticSynapses,
-              options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
-              Experiment.taskTables(stimulus, targets, feedForwardRates, stimulations));
-      TargetRefinement.Refined refined = options.refinement().refineWithCouplings(draft, options.threads(), progress);
-      targets = refined.targets();
-      plasticSynapses = refined.plasticSynapses();
+    Function<List<NeuronTable>, Experiment> draft = tables -> Experiment.of(
+        config, constants, staticSynapses, plasticSynapses, options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
+        Experiment.taskTables(stimulus, tables, feedForwardRates, stimulations));
+    TargetCurrents currents = currents(plan, constants, staticSynapses, activity, options.threads(), notes);
+    if (around != null && currents instanceof RateTargets assumed) {
+      currents = assumed.with(PilotTraining.correct(assumed, draft.apply(targets(plan, assumed)), options.threads(), progress));
     }
-    files.writePlastic(plasticSynapses, shared);
-    files.writeRows(ExperimentFiles.TARGETS, "utarg", targets, "");
+    if (currents instanceof RateTargets ofRates) {
+      TransferFile.write(files, ofRates.transfers());
+    }
+    List<NeuronTable> targets = targets(plan, currents);
+    TargetRefinement.Refined refined = options.refinement() == TargetRefinement.NONE
+        ? new TargetRefinement.Refined(targets, plasticSynapses)
+        : options.refinement().refineWithCouplings(draft.apply(targets), options.threads(), progress);
+    files.writePlastic(refined.plasticSynapses(), shared);
+    files.writeRows(ExperimentFiles.TARGETS, "utarg", refined.targets(), "");
     if (plan.fromRates()) {
       ShownRates shown = ShownRates.of(config, plan.recording().orElseThrow());
       files.writeRates(generator.targets("rates", shown.rates(), plan.tasks()), shown.trials());
@@ -222,23 +224,23 @@ public final class ExperimentInitializer {
         && 2 * IntStream.range(0, neurons).filter(plan::isTrained).count() <= neurons;
   }
 
-  private List<NeuronTable> targets(
-      ExperimentFiles files, TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity,
-      int threads, List<String> notes) {
+  private TargetCurrents currents(
+      TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity, int threads,
+      List<String> notes) {
     progress.advanced("targets", 0, 1);
     TargetCurrents currents = plan.currents(config, directory.plugins(), constants, staticSynapses, activity, notes);
     if (currents instanceof RateTargets assumed && (around != null || keepsItsNoise(plan))) {
       StaticNetwork.Activity untrained =
           around != null ? around : StaticNetwork.measure(config, constants, staticSynapses, threads, progress);
-      currents = new RateTargets(
-          assumed.rates(), MeasuredTransfers.of(assumed.transfers(), plan::isTrained, untrained, config), assumed.subtracted(),
-          assumed.origin());
+      currents = assumed.with(MeasuredTransfers.of(assumed.transfers(), plan::isTrained, untrained, config));
       notes.add("the currents for the recorded rates are then corrected by the rates that the neurons have in the untrained network");
     }
-    if (currents instanceof RateTargets ofRates) {
-      TransferFile.write(files, ofRates.transfers());
-      currents = division.compute(ofRates, plan.tasks(), config.time().targetRows());
-    }
+    return currents;
+  }
+
+  private List<NeuronTable> targets(TargetPlan plan, TargetCurrents given) {
+    TargetCurrents currents =
+        given instanceof RateTargets ofRates ? division.compute(ofRates, plan.tasks(), config.time().targetRows()) : given;
     List<NeuronTable> targets = generator.targets("targets", currents, plan.tasks());
     TargetRowsCheck.requireNumbers(targets, plan, plan.origin(config));
     return targets;
