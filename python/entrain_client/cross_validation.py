@@ -20,7 +20,19 @@ from .tables import Tables
 from .units import Neurons
 
 
-class FoldEffects(Tables):
+class _DocumentedTables(Tables):
+    """Tables that are shown as their ``document``."""
+
+    document: Any = None
+
+    def __repr__(self) -> str:
+        return repr(self.document)
+
+    def _repr_html_(self) -> str:
+        return str(self.document._repr_html_())
+
+
+class FoldEffects(_DocumentedTables):
     """What a perturbation changes in the fits of a cross-validation. Created by :meth:`CrossValidation.perturb`.
 
     ``folds``: a table with the ``change_hz``, the range in the brain and the ``verdict`` of each ``group`` of neurons in each fit.
@@ -34,13 +46,6 @@ class FoldEffects(Tables):
 
     recovery: Any = None
     agreement: Any = None
-    document: Any = None
-
-    def __repr__(self) -> str:
-        return repr(self.document)
-
-    def _repr_html_(self) -> str:
-        return str(self.document._repr_html_())
 
     def plot(self, ax: Any = None) -> Any:
         """Draws the effect and the verdict in each fit, and its recovery if there is one. Needs Matplotlib; returns its figure.
@@ -52,7 +57,7 @@ class FoldEffects(Tables):
         return figures.fold_effects(self["folds"], self.recovery, ax)
 
 
-class FoldComparison(Tables):
+class FoldComparison(_DocumentedTables):
     """The held-out scores of two cross-validations, as fractions. Created by :meth:`CrossValidation.compare`.
 
     ``folds``: a table with the ``fold``, the scores ``explained`` and ``other_explained``, and their ``difference``; NaN for a fold that is
@@ -61,13 +66,6 @@ class FoldComparison(Tables):
     """
 
     difference: Any = None
-    document: Any = None
-
-    def __repr__(self) -> str:
-        return repr(self.document)
-
-    def _repr_html_(self) -> str:
-        return str(self.document._repr_html_())
 
     def plot(self, ax: Any = None) -> Any:
         """Draws both scores in each fold, and their difference. ``ax``: two axes to draw on. Needs Matplotlib; returns its figure."""
