@@ -21,7 +21,6 @@ import io.entrain.training.experiment.TaskTables;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -51,7 +50,7 @@ final class PilotTraining {
   static TransferFunction[] correct(RateTargets assumed, Experiment draft, int threads, ProgressListener progress) {
     double measured = Math.clamp(rateFactor(assumed, draft, threads, progress), 1 / MAX_FACTOR, MAX_FACTOR);
     double factor = StrictMath.pow(measured, 1 / AMPLIFICATION);
-    Map<TransferFunction, TransferFunction> scaled = new IdentityHashMap<>();
+    IdentityHashMap<TransferFunction, TransferFunction> scaled = new IdentityHashMap<>();
     return Arrays.stream(assumed.transfers())
         .map(each -> each instanceof SimulatedTransfer curve ? scaled.computeIfAbsent(curve, _ -> curve.withFreeRates(factor)) : each)
         .toArray(TransferFunction[]::new);
