@@ -1,56 +1,98 @@
 package io.entrain.cluster.control;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.entrain.cluster.control.Contract.Content;
 import io.entrain.request.Request;
 import io.entrain.request.RequestOption;
 import io.entrain.request.RequestSchema;
 import io.entrain.request.Submittable;
 import io.entrain.request.TrainingChoices;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * The OpenAPI description of the server. The resource {@code openapi.json} has what is particular to each operation. This class adds the
- * refusals that all of them share, and the options of trainings and jobs, which their requests declare.
- */
+/** The OpenAPI description of the server. It follows from {@link Endpoint}, and from the texts in the resource {@code description.conf}. */
 public final class ApiDescription {
-  private ApiDescription() {}
+  private final ObjectNode api;
+  private final RecordSchemas schemas;
+
+  private ApiDescription(JsonNode texts) {
+    api = texts.withObjectProperty("document");
+    schemas = new RecordSchemas(api.withObject("/components/schemas"), texts.required("records"));
+  }
 
   public static ObjectNode create() {
-    ObjectNode api;
-    try (InputStream resource = ApiDescription.class.getResourceAsStream("openapi.json")) {
-      api = (ObjectNode) new ObjectMapper().readTree(resource);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Config resource = ConfigFactory.parseResources(ApiDescription.class, "description.conf");
+    ApiDescription description = new ApiDescription(ApiJson.tree(resource.root().unwrapped()));
+    Stream.of(Endpoint.values()).forEach(description::add);
+    description.api.at("/components/responses")
+        .forEach(refusal -> description.addContent((ObjectNode) refusal, new Content("", Problem.MEDIA_TYPE, Problem.Fields.class), false));
+    description.addRunSettings();
+    return description.api;
+  }
+
+  private void add(Endpoint endpoint) {
+    Contract contract = endpoint.contract;
+    String id = Pattern.compile("_(.)").matcher(endpoint.name().toLowerCase(Locale.ROOT))
+        .replaceAll(initial -> initial.group(1).toUpperCase(Locale.ROOT));
+    ObjectNode operation = api.withObjectProperty("paths").withObjectProperty(contract.path)
+        .putObject(contract.method.value().toLowerCase(Locale.ROOT)).put("operationId", id).put("summary", contract.summary);
+    operation.putArray("tags").add(endpoint.tag);
+    contract.parameters.forEach(parameter -> operation.withArrayProperty("parameters").add(ApiJson.tree(parameter)));
+    if (contract.body != null) {
+      addContent(operation.putObject("requestBody").put("required", true), contract.body, true);
     }
-    api.required("paths").forEachEntry((path, operations) -> operations.forEach(operation -> addRefusals(path, (ObjectNode) operation)));
+
+    ObjectNode responses = operation.putObject("responses");
+    contract.answers.forEach((status, content) -> {
+      ObjectNode response = responses.putObject(status.toString()).put("description", content.description());
+      addContent(response, content, false);
+      contract.headers.forEach(
+          (name, text) -> response.withObjectProperty("headers").putObject(name).put("description", text).putObject("schema")
+              .put("type", "string"));
+    });
+    Set<Integer> refusals = new TreeSet<>(List.of(400, 413));
+    refusals.addAll(contract.refusals);
+    if (contract.needsToken) {
+      refusals.addAll(List.of(401, 421, 503));
+    } else {
+      operation.putArray("security");
+    }
+    if (contract.path.contains("{")) {
+      refusals.add(404);
+    }
+    refusals.forEach(status -> responses.putObject(status.toString()).put("$ref", "#/components/responses/" + status));
+  }
+
+  private void addContent(ObjectNode message, Content content, boolean ofRequest) {
+    if (content.mediaType().isEmpty()) {
+      return;
+    }
+    ObjectNode media = message.putObject("content").putObject(content.mediaType());
+    if (content.type() != null) {
+      media.set("schema", schemas.reference(content.type(), ofRequest));
+    } else if (!content.mediaType().equals(Contract.BYTES)) {
+      media.putObject("schema").put("type", content.mediaType().equals(Contract.JSON) ? "object" : "string");
+    }
+  }
+
+  /** The options of trainings and jobs are declared by their requests. */
+  private void addRunSettings() {
+    ObjectNode settings = api.withObject("/components/schemas/RunSettings/properties");
     for (Submittable request : Request.all(Submittable.class)) {
-      api.withObject("/components/schemas").set(request.getClass().getSimpleName().replace("Request", "Job"), RequestSchema.of(request));
+      String name = request.getClass().getSimpleName().replace("Request", "Job");
+      api.withObject("/components/schemas").set(name, RequestSchema.of(request));
+      settings.withArray("/job/oneOf").add(RecordSchemas.reference(name));
     }
     TrainingChoices defaults = new TrainingChoices();
     for (RequestOption option : RequestOption.of(TrainingChoices.class)) {
-      api.withObject("/components/schemas/RunSettings/properties")
-          .set(option.jsonPath().getFirst(), RequestSchema.property(option, defaults).putPOJO("default", option.valueIn(defaults)));
+      settings.set(option.jsonPath().getFirst(), RequestSchema.property(option, defaults).putPOJO("default", option.valueIn(defaults)));
     }
-    return api;
-  }
-
-  private static void addRefusals(String path, ObjectNode operation) {
-    Map<String, String> refusals = new TreeMap<>(Map.of("400", "BadRequest", "413", "TooLarge"));
-    if (!operation.has("security")) {
-      refusals.putAll(Map.of("401", "Unauthorised", "421", "Misdirected", "503", "Unavailable"));
-    }
-    if (path.contains("{")) {
-      refusals.put("404", "NotFound");
-    }
-    if (operation.at("/requestBody/content").has("application/json")) {
-      refusals.put("415", "WrongType");
-    }
-    ObjectNode responses = operation.withObjectProperty("responses");
-    refusals.forEach((status, name) -> responses.putObject(status).put("$ref", "#/components/responses/" + name));
   }
 }

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonMappingException.Reference;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
@@ -38,6 +39,13 @@ final class ApiJson {
     return (text(value) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Refuses a body without this field. */
+  static void require(String field, @Nullable Object value) {
+    if (value == null || (value instanceof String text && text.isBlank())) {
+      throw new ConfigException(field + ": is missing");
+    }
+  }
+
   /** Returns the value as JSON on one line. */
   static String text(Object value) {
     try {
@@ -45,6 +53,10 @@ final class ApiJson {
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot be written as JSON: " + value.getClass(), e);
     }
+  }
+
+  static JsonNode tree(Object value) {
+    return MAPPER.valueToTree(value);
   }
 
   static HttpResponse response(int status, Object value) {
@@ -88,9 +100,6 @@ final class ApiJson {
 
   /** Returns the message of the parser without class names, which it gives in quotation marks, in parentheses or on further lines. */
   private static String reason(JsonProcessingException e) {
-    if (e.getCause() instanceof Problem problem) {
-      return problem.detail();
-    }
     String first = e.getOriginalMessage().lines().findFirst().orElse("cannot be read");
     return SafeText
         .ascii(first.replaceAll("`?(?:java|io|com)\\.[A-Za-z0-9_.$]*?([A-Za-z0-9_]+)`", "$1").replaceAll("\\(start marker.*", "").strip());

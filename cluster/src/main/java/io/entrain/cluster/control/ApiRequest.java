@@ -2,13 +2,13 @@ package io.entrain.cluster.control;
 
 import static akka.http.javadsl.server.Directives.completeWithFuture;
 import static akka.http.javadsl.server.Directives.extractStrictEntity;
-import static akka.http.javadsl.server.Directives.get;
 import static akka.http.javadsl.server.Directives.mapResponse;
-import static akka.http.javadsl.server.Directives.post;
+import static akka.http.javadsl.server.Directives.method;
 import static akka.http.javadsl.server.Directives.withSizeLimit;
 
 import akka.http.javadsl.model.HttpEntity;
 import akka.http.javadsl.model.HttpHeader;
+import akka.http.javadsl.model.HttpMethods;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.server.Route;
@@ -20,58 +20,39 @@ import io.entrain.files.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
- * A request whose caller is known, with the directives that end its route. These check the role of the caller, the parameters and the body,
- * and then call a handler. A handler must not block, and may throw or fail with any exception that {@link Problem#of(Throwable)} knows.
+ * A request whose caller is known, with the directive that ends its route. This checks the role of the caller, the parameters and the body,
+ * and then calls a handler. A handler must not block, and may throw or fail with any exception that {@link Problem#of(Throwable)} knows.
  *
  * @param filter has admitted the request
  */
 record ApiRequest(HttpRequest http, Caller caller, RequestFilter filter) {
-  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
-
-  /** Expected body of a request. */
-  enum Body {
-    NONE,
-    JSON,
-    /** JSON that can be as long as a part of a file. */
-    LONG_JSON,
-    /** A part of a file. */
-    PART
-  }
-
-  /** GET, with the names of its query parameters. */
-  Route read(Supplier<CompletionStage<HttpResponse>> handler, String... parameters) {
-    return get(
-        () -> mapResponse(response -> filter.whileAdmitted(this, response), () -> handle(Body.NONE, _ -> handler.get(), parameters)));
-  }
-
-  /** POST that changes no run and no file, so that any caller may send it. */
-  Route ask(Body body, Function<byte[], CompletionStage<HttpResponse>> handler) {
-    return post(() -> handle(body, handler));
-  }
-
-  /** POST that changes something. It is logged, unless it is one of the many parts of an upload. */
-  Route change(Body body, Function<byte[], CompletionStage<HttpResponse>> handler) {
-    return post(() -> {
-      filter.requireWriter(this);
-      return body == Body.PART ? handle(body, handler) : filter.audited(this, () -> handle(body, handler));
+  /** Serves a request whose path is that of the contract, if it has its method. The handler gets the body. */
+  Route serve(Contract contract, Function<byte[], CompletionStage<HttpResponse>> handler) {
+    Supplier<Route> handled = () -> handle(contract, handler);
+    return method(contract.method, () -> {
+      if (contract.changes) {
+        filter.requireWriter(this);
+        return contract.hasBody(Contract.BYTES) ? handled.get() : filter.audited(this, handled);
+      }
+      return contract.method.equals(HttpMethods.GET)
+          ? mapResponse(response -> filter.whileAdmitted(this, response), handled)
+          : handled.get();
     });
   }
 
-  private Route handle(Body body, Function<byte[], CompletionStage<HttpResponse>> handler, String... parameters) {
-    requireParameters(List.of(parameters));
-    if (body == Body.JSON || body == Body.LONG_JSON) {
+  private Route handle(Contract contract, Function<byte[], CompletionStage<HttpResponse>> handler) {
+    requireParameters(contract.parameters.stream().filter(each -> each.in().equals("query")).map(Parameter::name).sorted().toList());
+    if (contract.hasBody(Contract.JSON)) {
       requireJson(http.entity());
     }
-    boolean isLong = body == Body.LONG_JSON || body == Body.PART;
+    boolean isLong = contract.hasLongBody();
     int maxBytes = isLong ? Parts.BYTES : filter.limits().bodyBytes();
     if (http.entity().getContentLengthOption().orElse(0) > maxBytes) {
       throw Problem.tooLong(maxBytes); // extractStrictEntity would answer with status 400
@@ -79,7 +60,7 @@ record ApiRequest(HttpRequest http, Caller caller, RequestFilter filter) {
     FiniteDuration time = DurationConverters.toScala(isLong ? Limits.LONG_BODY : filter.limits().body());
     return withSizeLimit(maxBytes, () -> extractStrictEntity(time, maxBytes, entity -> {
       if (entity.getData().nonEmpty()) {
-        if (body == Body.NONE) {
+        if (contract.body == null) {
           throw Problem.of(400, "the request has a body: must have none");
         }
         filter.requireAdmitted(this); // a body can take minutes to arrive
@@ -92,7 +73,7 @@ record ApiRequest(HttpRequest http, Caller caller, RequestFilter filter) {
   private void requireParameters(List<String> known) {
     http.getUri().query().toMultiMap().forEach((name, values) -> {
       if (!known.contains(name)) {
-        String advice = known.isEmpty() ? "this path has no parameters" : "known parameters are " + String.join(", ", new TreeSet<>(known));
+        String advice = known.isEmpty() ? "this path has no parameters" : "known parameters are " + String.join(", ", known);
         throw Problem.of(400, SafeText.ascii(name) + ": unknown parameter; " + advice);
       }
       once(name, values);
@@ -100,10 +81,10 @@ record ApiRequest(HttpRequest http, Caller caller, RequestFilter filter) {
   }
 
   private static void requireJson(HttpEntity entity) {
-    if (!entity.getContentType().mediaType().toString().equals("application/json")) {
+    if (!entity.getContentType().mediaType().toString().equals(Contract.JSON)) {
       String received =
           entity.isKnownEmpty() ? "there is no body" : "Content-Type is " + SafeText.ascii(entity.getContentType().toString());
-      throw Problem.of(415, received + ": must be application/json").with("Accept", "application/json").andClose();
+      throw Problem.of(415, received + ": must be application/json").with("Accept", Contract.JSON).andClose();
     }
   }
 
@@ -114,32 +95,21 @@ record ApiRequest(HttpRequest http, Caller caller, RequestFilter filter) {
     }
   }
 
-  Optional<String> parameter(String name) {
-    return http.getUri().query().get(name);
+  /** Returns the value of a query parameter or a header, or refuses with status 400 if it is repeated. */
+  Optional<String> optional(Parameter parameter) {
+    String name = parameter.name();
+    return parameter.in().equals("header") ? once(name, values(http, name)) : http.getUri().query().get(name);
   }
 
-  /** Returns a query parameter, or refuses with status 400. */
-  String required(String name) {
-    return parameter(name).orElseThrow(() -> Problem.of(400, name + ": is missing"));
+  /** Returns the value or the default of a parameter, or refuses with status 400. */
+  String text(Parameter parameter) {
+    return optional(parameter).or(() -> Optional.ofNullable(parameter.schema().fallback()).map(String::valueOf))
+        .orElseThrow(() -> Problem.of(400, parameter.name() + ": is missing"));
   }
 
-  /** Returns a query parameter as a number, or refuses with status 400. */
-  long number(String name, long defaultValue, long min, long max) {
-    return parameter(name).map(text -> number(name, text, min, max)).orElse(defaultValue);
-  }
-
-  /** Like {@link #number(String, long, long, long)}, for any text. */
-  static long number(String name, String text, long min, long max) {
-    long value = NUMBER.matcher(text).matches() ? Long.parseLong(text) : -1;
-    if (value < min || value > max) {
-      throw Problem.of(400, name + " = " + SafeText.ascii(text) + ": must be a number from " + min + " to " + max);
-    }
-    return value;
-  }
-
-  /** Returns the value of a header, or refuses with status 400 if it is repeated. */
-  Optional<String> header(String name) {
-    return once(name, values(http, name));
+  /** The same for a number. */
+  long number(Parameter parameter) {
+    return parameter.number(text(parameter));
   }
 
   private static Optional<String> once(String name, List<String> values) {

@@ -72,7 +72,7 @@ public final class ApiServer {
     Authentication authentication = new Authentication(setup.access(), new Sessions(System::nanoTime), setup.tls().isPresent());
     Routes routes = new Routes(context, authentication, localNode, metrics, new EventStreams(context, setup.limits(), streams));
     RequestFilter filter = new RequestFilter(system, setup, authentication, new AuditLog(AUDIT::info, System::nanoTime));
-    Function<HttpRequest, CompletionStage<HttpResponse>> handler = filter.around(routes::open, routes::guarded).handler(system);
+    Function<HttpRequest, CompletionStage<HttpResponse>> handler = filter.around(routes::of).handler(system);
     ServerSettings settings = settings(ServerSettings.create(Adapter.toClassic(system)), setup.limits());
     FirstRequest.answer(system, settings, Flow.of(HttpRequest.class).mapAsync(1, handler));
     ClientConnections connections = new ClientConnections(system, settings, setup.tls(), setup.limits(), handler);

@@ -55,8 +55,5 @@ public record ApiServerSetup(
 
     /** Longest time for a client to send a part of a file, or a list of files. */
     static final Duration LONG_BODY = Duration.ofMinutes(2);
-
-    /** Longest time a client may wait for new events in one request. */
-    static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
   }
 }

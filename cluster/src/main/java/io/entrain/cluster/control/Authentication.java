@@ -11,10 +11,7 @@ import io.entrain.config.ConfigException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +34,11 @@ final class Authentication {
   }
 
   /** Body of a request to log in. One of both is null. */
-  record LoginBody(@Nullable String token, @Nullable String code) {}
+  record Login(@Nullable String token, @Nullable String code) {}
+
+  record Code(String code, long seconds) {}
+
+  record Identity(String name, String access) {}
 
   /**
    * Returns who sends a request.
@@ -111,22 +112,19 @@ final class Authentication {
         .findFirst();
   }
 
-  /** Creates a code with which a browser can log in as the sender of this request. */
-  CompletionStage<HttpResponse> code(ApiRequest request) {
-    String code = sessions.code(request.caller());
-    return CompletableFuture.completedFuture(ApiJson.response(200, Map.of("code", code, "seconds", Sessions.CODE_LIFE.toSeconds())));
+  /** Creates a code with which a browser can log in as this caller. */
+  HttpResponse code(Caller caller) {
+    return ApiJson.response(200, new Code(sessions.code(caller), Sessions.CODE_LIFE.toSeconds()));
   }
 
-  /** Says who sends this request, and what this person may do. */
-  CompletionStage<HttpResponse> describe(ApiRequest request) {
-    Caller caller = request.caller();
-    return CompletableFuture
-        .completedFuture(ApiJson.response(200, Map.of("name", caller.name(), "access", caller.level().name().toLowerCase(Locale.ROOT))));
+  /** Says who a caller is, and what this person may do. */
+  static HttpResponse describe(Caller caller) {
+    return ApiJson.response(200, new Identity(caller.name(), caller.level().name().toLowerCase(Locale.ROOT)));
   }
 
   /** Logs a browser in, with a token or a code. */
-  CompletionStage<HttpResponse> login(ApiRequest request, byte[] json) {
-    LoginBody body = ApiJson.read(json, LoginBody.class);
+  HttpResponse login(HttpRequest request, byte[] json) {
+    Login body = ApiJson.read(json, Login.class);
     Optional<Caller> caller =
         body.code() != null ? sessions.redeem(body.code()) : Optional.ofNullable(body.token()).flatMap(this::find);
     if (caller.isEmpty()) {
@@ -138,8 +136,7 @@ final class Authentication {
     }
     String cookie =
         "%s=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s".formatted(
-            cookieName(request.http()), sessions.begin(caller.get()), Sessions.SESSION_LIFE.toSeconds(), secure ? "; Secure" : "");
-    return CompletableFuture.completedFuture(
-        HttpResponse.create().withStatus(StatusCodes.NO_CONTENT).addHeader(RawHeader.create("Set-Cookie", cookie)));
+            cookieName(request), sessions.begin(caller.get()), Sessions.SESSION_LIFE.toSeconds(), secure ? "; Secure" : "");
+    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT).addHeader(RawHeader.create("Set-Cookie", cookie));
   }
 }

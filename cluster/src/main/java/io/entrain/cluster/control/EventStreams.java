@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * there are some. A client that reconnects with the number of its last event misses none.
  */
 final class EventStreams {
-  private static final String LAST_EVENT_ID = "Last-Event-ID";
+  static final String DESCRIPTION = "Server-sent events: id is the number of the event, event its kind, data a RunEvent. Comments keep the"
+      + " connection alive. An event of kind problem ends the stream; reconnect with Last-Event-ID.";
+
   private static final int BATCH = 100;
   private static final ByteString BEGIN = ByteString.fromString("retry: 2000\n\n");
   private static final ByteString HEARTBEAT = ByteString.fromString(": still here\n\n");
@@ -55,9 +57,7 @@ final class EventStreams {
   }
 
   private static long after(ApiRequest request) {
-    return request.header(LAST_EVENT_ID)
-        .map(text -> ApiRequest.number(LAST_EVENT_ID, text, 0, Long.MAX_VALUE))
-        .orElseGet(() -> request.number("after", 0, 0, Long.MAX_VALUE));
+    return request.number(request.optional(Parameter.LAST_EVENT).isPresent() ? Parameter.LAST_EVENT : Parameter.AFTER);
   }
 
   private void requireFreeStream() {

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
 
 /** Serves {@code /metrics}: runs and nodes as currently reported by the scheduler, and memory and threads of this process. */
 final class MetricsPage implements AutoCloseable {
+  private static final int MAX_RUNS = 1000;
   private static final ContentType TEXT = ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
 
   private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -49,7 +50,7 @@ final class MetricsPage implements AutoCloseable {
   private final MultiGauge waits;
   private final List<RunGauge> runGauges;
 
-  /** A metric with one value for each run that has not ended, for the first {@value RunHandlers#MAX_LIMIT} of them, if it applies. */
+  /** A metric with one value for each run that has not ended, for the first {@value #MAX_RUNS} of them, if it applies. */
   private record RunGauge(MultiGauge gauge, Predicate<RunView> applies, ToDoubleFunction<RunView> value) {
     void show(List<RunView> runs) {
       gauge.register(
@@ -106,7 +107,7 @@ final class MetricsPage implements AutoCloseable {
 
   CompletionStage<HttpResponse> show() {
     CompletionStage<ControlProtocol.Runs> pendingRuns =
-        scheduler.ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(null, RunHandlers.MAX_LIMIT, replyTo));
+        scheduler.ask(ControlProtocol.Runs.class, replyTo -> new ControlProtocol.ListRuns(null, MAX_RUNS, replyTo));
     CompletionStage<ControlProtocol.Nodes> pendingNodes = scheduler.ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new);
     return pendingRuns.thenCombine(pendingNodes, (reply, nodeViews) -> page(1, reply.runs(), reply.counts(), nodeViews.nodes()))
         .exceptionally(_ -> page(0, List.of(), Map.of(), List.of()))

@@ -1,6 +1,5 @@
 package io.entrain.cluster.control;
 
-import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpResponse;
@@ -13,16 +12,14 @@ import io.entrain.cluster.transfer.TransferException;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 
 /** An error response as defined by RFC 7807. It can be thrown to end the processing of a request. */
 final class Problem extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final String RETRY_SECONDS = "5";
-  private static final ContentType TYPE = ContentTypes.parse("application/problem+json");
+  static final String MEDIA_TYPE = "application/problem+json";
 
   private final int status;
   private final String detail;
@@ -97,19 +94,17 @@ final class Problem extends RuntimeException {
     return closing;
   }
 
-  Map<String, Object> fields() {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("type", "about:blank");
-    fields.put("title", StatusCodes.get(status).reason());
-    fields.put("status", status);
-    fields.put("detail", detail);
-    return fields;
+  /** The body of the response. */
+  record Fields(String type, String title, int status, String detail) {}
+
+  Fields fields() {
+    return new Fields("about:blank", StatusCodes.get(status).reason(), status, detail);
   }
 
   HttpResponse response() {
     return HttpResponse.create()
         .withStatus(StatusCodes.get(status))
         .addHeaders(headers)
-        .withEntity(TYPE, ApiJson.line(fields()));
+        .withEntity(ContentTypes.parse(MEDIA_TYPE), ApiJson.line(fields()));
   }
 }

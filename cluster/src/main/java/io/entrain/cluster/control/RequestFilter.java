@@ -41,7 +41,7 @@ import io.entrain.files.SafeText;
 import io.entrain.result.provenance.Release;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -84,13 +84,12 @@ final class RequestFilter {
   /**
    * Returns the route of the server.
    *
-   * @param open the routes that need no token
-   * @param guarded all others; without a token, a client does not learn which of them exist
+   * @param paths gives the routes that need a token, or the others. Without a token, a client does not learn which of the former exist
    */
-  Route around(Function<ApiRequest, Route> open, Function<ApiRequest, Route> guarded) {
+  Route around(BiFunction<ApiRequest, Boolean, Route> paths) {
     return extractRequest(http -> {
-      Route withoutToken = respondWithHeader(CLOSE, () -> open.apply(new ApiRequest(http, ANYBODY, this)));
-      Route withToken = extractRequest(_ -> guarded.apply(new ApiRequest(http, authenticate(http), this)));
+      Route withoutToken = respondWithHeader(CLOSE, () -> paths.apply(new ApiRequest(http, ANYBODY, this), false));
+      Route withToken = extractRequest(_ -> paths.apply(new ApiRequest(http, authenticate(http), this), true));
       Route routes = handleRejections(rejections(http), () -> concat(withoutToken, withToken));
       return respondWithHeaders(ALWAYS, () -> withProblems(http, () -> routes));
     });

@@ -12,7 +12,7 @@ import io.entrain.result.report.ReportData;
 import io.entrain.result.report.ReportPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Shows runs, their results and the nodes in browsers. The page has no data; it asks the API for them with the token of the user. */
@@ -20,6 +20,8 @@ final class ResultsPage {
   private final ApiContext context;
   private final ReportData data;
   private final String page = ReportPage.ofCluster();
+
+  record LogList(List<NodeLogs.NodeLog> logs) {}
 
   /** {@code program}: name and version of this program. */
   ResultsPage(ApiContext context, String program) {
@@ -34,7 +36,7 @@ final class ResultsPage {
   /** The last warnings and errors of each node, also of lost ones. They can quote the files of anybody. */
   CompletionStage<HttpResponse> logs(ApiRequest request) {
     request.requireControlOfAll("read the logs of the nodes");
-    return context.withFiles(() -> ApiJson.response(200, Map.of("logs", NodeLogs.read(context.roots()))));
+    return context.withFiles(() -> ApiJson.response(200, new LogList(NodeLogs.read(context.roots()))));
   }
 
   /** What the page shows of a run, from its data directory. */

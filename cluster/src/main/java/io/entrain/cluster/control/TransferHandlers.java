@@ -1,16 +1,10 @@
 package io.entrain.cluster.control;
 
-import static akka.http.javadsl.server.Directives.concat;
-import static akka.http.javadsl.server.Directives.path;
-import static akka.http.javadsl.server.PathMatchers.segment;
-
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
-import akka.http.javadsl.server.Route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.entrain.cluster.control.ApiRequest.Body;
 import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.RunView;
@@ -30,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,36 +34,21 @@ final class TransferHandlers {
   private final Uploads uploads;
   private final RootFiles root;
 
+  record StoredPart(int part) {}
+
   TransferHandlers(ApiContext context) {
     this.context = context;
     uploads = new Uploads(context.roots());
     root = new RootFiles(context.roots());
   }
 
-  Route routes(ApiRequest request) {
-    return concat(
-        path("directory", () -> request.read(() -> directory(request), "name", "loop")),
-        path("uploads", () -> request.change(Body.LONG_JSON, body -> offer(request, body))),
-        path(
-            segment("uploads").slash(segment()).slash("parts").slash(segment()),
-            (upload, part) -> request.change(Body.PART, body -> receive(upload, part, body))));
-  }
-
-  /** The routes below the path of a run. */
-  Route routes(ApiRequest request, String run) {
-    return concat(
-        path("outcome", () -> request.read(() -> context.read(run, request.caller(), this::outcome))),
-        path("files", () -> request.read(() -> context.read(run, request.caller(), this::list))),
-        path("file", () -> request.read(() -> read(request, run), "name", "size", "modified", "offset", "length")));
-  }
-
-  private CompletionStage<HttpResponse> directory(ApiRequest request) {
-    String name = request.required("name");
-    int loop = (int) request.number("loop", 0, 0, Integer.MAX_VALUE);
+  CompletionStage<HttpResponse> directory(ApiRequest request) {
+    String name = request.text(Parameter.DIRECTORY);
+    int loop = (int) request.number(Parameter.LOOP);
     return context.withFiles(() -> ApiJson.response(200, root.describe(context.owners().resolveAdmitted(name, request.caller()), loop)));
   }
 
-  private CompletionStage<HttpResponse> offer(ApiRequest request, byte[] json) {
+  CompletionStage<HttpResponse> offer(ApiRequest request, byte[] json) {
     return context.withFiles(() -> ApiJson.read(json, Upload.class))
         .thenCompose(upload -> target(upload, request.caller()).thenApplyAsync(directory -> {
           Uploads.State state = uploads.offer(upload, directory, Instant.now());
@@ -93,12 +71,16 @@ final class TransferHandlers {
             }));
   }
 
-  private CompletionStage<HttpResponse> receive(String upload, String number, byte[] content) {
-    int part = (int) ApiRequest.number("part", number, 0, Integer.MAX_VALUE);
+  CompletionStage<HttpResponse> receive(String upload, String number, byte[] content) {
+    int part = (int) Parameter.PART.number(number);
     return context.withFiles(() -> {
       uploads.receive(upload, part, content);
-      return ApiJson.response(200, Map.of("part", part));
+      return ApiJson.response(200, new StoredPart(part));
     });
+  }
+
+  CompletionStage<HttpResponse> outcome(ApiRequest request, String id) {
+    return context.read(id, request.caller(), this::outcome);
   }
 
   private HttpResponse outcome(RunView run) {
@@ -113,17 +95,16 @@ final class TransferHandlers {
     }
   }
 
-  private HttpResponse list(RunView run) {
-    return ApiJson.response(200, root.list(run.directory()));
+  CompletionStage<HttpResponse> list(ApiRequest request, String id) {
+    return context.read(id, request.caller(), run -> ApiJson.response(200, root.list(run.directory())));
   }
 
-  private CompletionStage<HttpResponse> read(ApiRequest request, String id) {
-    long size = ApiRequest.number("size", request.required("size"), 0, Long.MAX_VALUE);
-    long modified = ApiRequest.number("modified", request.required("modified"), 0, Long.MAX_VALUE);
-    FileTree.Entry listed = new FileTree.Entry(request.required("name"), size, modified);
-    long offset = request.number("offset", 0, 0, size);
-    int length = (int) request.number("length", Parts.BYTES, 1, Parts.BYTES);
-    Optional<String> known = request.header(Parts.KNOWN_HEADER);
+  CompletionStage<HttpResponse> read(ApiRequest request, String id) {
+    long size = request.number(Parameter.SIZE);
+    FileTree.Entry listed = new FileTree.Entry(request.text(Parameter.FILE), size, request.number(Parameter.MODIFIED));
+    long offset = request.number(Parameter.OFFSET.upTo(size));
+    int length = (int) request.number(Parameter.LENGTH);
+    Optional<String> known = request.optional(Parameter.KNOWN_CHECKSUM);
     return context.read(id, request.caller(), run -> {
       byte[] part = root.read(run.directory(), listed, offset, length);
       String checksum = Parts.checksum(part);

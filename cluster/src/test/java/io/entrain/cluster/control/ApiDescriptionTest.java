@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import io.entrain.cluster.job.JobResult;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.OperationView;
@@ -23,11 +25,15 @@ import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.RootFiles;
 import io.entrain.cluster.transfer.Upload;
 import io.entrain.cluster.transfer.Uploads;
+import io.entrain.files.Json;
+import io.entrain.job.Warning;
 import io.entrain.training.LoopView;
 import io.entrain.training.TrainOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,7 +60,7 @@ class ApiDescriptionTest {
   static Stream<Arguments> records() {
     return Stream.of(
         Arguments.of("Run", RunView.class),
-        Arguments.of("Submission", RunHandlers.SubmitBody.class),
+        Arguments.of("Submission", RunHandlers.Submission.class),
         Arguments.of("Loop", LoopView.class),
         Arguments.of("RunEvent", RunEvent.class),
         Arguments.of("Operation", OperationView.class),
@@ -66,7 +72,7 @@ class ApiDescriptionTest {
         Arguments.of("Directory", RootFiles.Directory.class),
         Arguments.of("Upload", Upload.class),
         Arguments.of("ListedDirectory", DirectoryOwners.Listed.class),
-        Arguments.of("Sharing", DirectoryHandlers.SharingBody.class),
+        Arguments.of("Sharing", DirectoryHandlers.Sharing.class),
         Arguments.of("SentFile", Upload.SentFile.class),
         Arguments.of("UploadState", Uploads.State.class),
         Arguments.of("FileList", FileTree.class),
@@ -113,14 +119,14 @@ class ApiDescriptionTest {
           """)
   void shouldRefuseJobsThatItDoesNotDescribe(String settings, String reason) {
     byte[] body = ("{\"directory\": \"net\", \"settings\": " + settings + "}").getBytes(StandardCharsets.UTF_8);
-    assertThatThrownBy(() -> ApiJson.read(body, RunHandlers.SubmitBody.class))
+    assertThatThrownBy(() -> ApiJson.read(body, RunHandlers.Submission.class))
         .isInstanceOfSatisfying(Problem.class, problem -> assertThat(problem.detail()).contains(reason));
   }
 
   @Test
   void shouldDescribeTheFieldsOfErrors() {
     assertThat(schema("Problem").path("properties").fieldNames()).toIterable()
-        .containsExactlyInAnyOrderElementsOf(Problem.of(400, "").fields().keySet());
+        .containsExactlyInAnyOrderElementsOf(ApiJson.tree(Problem.of(400, "").fields())::fieldNames);
   }
 
   @Test
@@ -130,12 +136,57 @@ class ApiDescriptionTest {
     assertThat(values("Operation", "state")).isEqualTo(lowerCase(Operation.State.values()));
     assertThat(values("RunEvent", "kind")).isEqualTo(lowerCase(RunEvent.Kind.values()));
     assertThat(values("RunEvent", "cause")).isEqualTo(lowerCase(Cause.values()));
+    assertThat(values("Warning", "kind")).contains(Json.of(new Warning(Warning.Kind.NO_RECOVERY, "")).path("kind").asText());
   }
 
   @ParameterizedTest
   @CsvSource({"Run, state", "RunEvent, kind", "RunEvent, cause"})
   void shouldSayThatLaterReleasesCanAddValues(String schema, String property) {
     assertThat(schema(schema).path("properties").path(property).path("anyOf").path(1).path("type").asText()).isEqualTo("string");
+  }
+
+  @Test
+  void shouldHaveTextsOnlyForFieldsThatExist() {
+    ConfigObject records = ConfigFactory.parseResources(ApiDescription.class, "description.conf").getObject("records");
+    records.forEach((name, texts) -> {
+      List<String> fields = new ArrayList<>(((ConfigObject) texts).keySet());
+      if (fields.remove("optional")) {
+        fields.addAll(((ConfigObject) texts).toConfig().getStringList("optional"));
+      }
+      fields.remove("about");
+      assertThat(schema(name).isObject()).as(name).isTrue();
+      assertThat(fields).as(name).allMatch(schema(name).path("properties")::has);
+    });
+  }
+
+  @Test
+  void shouldResolveAllReferences() {
+    assertThat(DESCRIPTION.findValuesAsText("$ref")).isNotEmpty().allMatch(target -> DESCRIPTION.at(target.substring(1)).isObject());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock = """
+          /Run/properties/ended                    | {"type": ["string", "null"], "format": "date-time"}
+          /Node/properties/heap_bytes              | {"type": "integer", "format": "int64"}
+          /Loop/properties/task_correlations/items | {"type": ["number", "null"]}
+          /Directory/properties/checkpoint/anyOf   | [{"$ref": "#/components/schemas/Weights"}, {"type": "null"}]
+          /SentFile/properties/sha256/items        | {"type": "string", "pattern": "^[0-9a-f]{64}$"}
+          /SentFile/additionalProperties           | false
+          /Submission/required                     | ["directory", "settings"]
+          /Embedded/required                       | ["checkpoint_loop", "warnings", "kind"]
+          /Embedded/properties/kind/enum           | ["embed"]
+          """)
+  void shouldDeriveSchemasFromTheTypesOfFields(String place, String expected) throws IOException {
+    assertThat(DESCRIPTION.at("/components/schemas" + place)).isEqualTo(new ObjectMapper().readTree(expected));
+  }
+
+  @Test
+  void shouldTakeAPriorityAndNodesOfNullAsAbsent() {
+    String body = "{\"directory\": \"net\", \"settings\": {\"loops\": 1}, \"priority\": null, \"nodes\": null}";
+    RunHandlers.Submission submission = ApiJson.read(body.getBytes(StandardCharsets.UTF_8), RunHandlers.Submission.class);
+    assertThat(List.of(submission.priority(), submission.nodes())).containsOnly(0);
   }
 
   private static Set<String> values(String schema, String property) {

@@ -15,7 +15,6 @@ import akka.http.javadsl.server.Route;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
-import io.entrain.cluster.control.ApiRequest.Body;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.security.AccessList;
 import io.entrain.cluster.security.AccessList.Caller;
@@ -54,10 +53,16 @@ class RequestFilterTest {
 
   private Route guarded(ApiRequest request) {
     return concat(
-        path("read", () -> request.read(() -> handle(request), "limit")),
-        path("broken", () -> request.read(() -> CompletableFuture.failedStage(new IllegalStateException("secret")))),
-        path("change", () -> request.change(Body.NONE, _ -> handle(request))),
-        path("submit", () -> request.change(Body.JSON, _ -> handle(request))));
+        path("read", () -> request.serve(Contract.get("/read", "", Parameter.RUN_LIMIT), _ -> handle(request))),
+        path(
+            "broken",
+            () -> request.serve(Contract.get("/broken", ""), _ -> CompletableFuture.failedStage(new IllegalStateException("secret")))),
+        path("change", () -> request.serve(Contract.change("/change", ""), _ -> handle(request))),
+        path("submit", () -> request.serve(Contract.change("/submit", "").takes(RunHandlers.Submission.class), _ -> handle(request))));
+  }
+
+  private Route open(ApiRequest request) {
+    return path("health", () -> request.serve(Contract.get("/health", ""), _ -> handle(request)));
   }
 
   private Route server(AccessList access) {
@@ -67,7 +72,7 @@ class RequestFilterTest {
     ApiServerSetup setup =
         new ApiServerSetup("127.0.0.1", 0, access, new HostCheck("hosts", List.of()), Optional.empty(), ROOTS, limits);
     return new RequestFilter(KIT.system(), setup, authentication, new AuditLog(audit::add, () -> 0))
-        .around(request -> path("health", () -> request.read(() -> handle(request))), this::guarded);
+        .around((request, withToken) -> withToken ? guarded(request) : open(request));
   }
 
   private CompletionStage<HttpResponse> handle(ApiRequest request) {

@@ -11,12 +11,10 @@ import io.entrain.cluster.security.AccessList.Level;
 import io.entrain.cluster.security.AccessToken;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.security.HostCheck;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the answers of a server with {@code openapi.json}. Its node has not joined a cluster, so no request has an effect. */
 class RoutesTest {
@@ -132,18 +131,16 @@ class RoutesTest {
     assertThat(operation.description.path("responses").fieldNames()).toIterable().contains("400", "413");
   }
 
-  /** Directives cannot be listed, so their segments are taken from the sources. */
   @Test
-  void shouldHaveNoPathThatIsNotDescribed() throws IOException {
-    List<String> described = operations().stream().flatMap(operation -> Stream.of(operation.template.split("/"))).toList();
-    Pattern literal = Pattern.compile("\\b(?:path|pathPrefix|segment|slash|separateOnSlashes)\\(\\s*\"([^\"]+)\"");
-    List<String> served = new ArrayList<>();
-    try (Stream<Path> sources = Files.list(Path.of("src/main/java/io/entrain/cluster/control"))) {
-      for (Path source : sources.toList()) {
-        literal.matcher(Files.readString(source)).results().forEach(found -> served.addAll(List.of(found.group(1).split("/"))));
-      }
-    }
-    Stream.of(OperationKind.values()).forEach(kind -> served.add(kind.toString()));
-    assertThat(served).contains("uploads", "live").isSubsetOf(described);
+  void shouldHaveNoPathThatIsNotDescribed() {
+    assertThat(operations()).hasSameSizeAs(Endpoint.values());
+    assertThat(operations()).extracting(Operation::template)
+        .containsAll(Stream.of(OperationKind.values()).map(kind -> "/api/v1/runs/{id}/" + kind).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/api/v1/nodes/", "/api/v1/nodesx", "/api/v1/runs/", "/api/v1/runs/0/files/x", "/api/v1/runs//files", "/api"})
+  void shouldServeOnlyWholePaths(String path) {
+    assertThat(new Operation("GET", path, API).send("", "", CLUSTER).body()).contains("unknown path");
   }
 }
