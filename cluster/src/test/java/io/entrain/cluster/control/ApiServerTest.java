@@ -254,6 +254,19 @@ class ApiServerTest {
   }
 
   @Test
+  void shouldShowTheValuesOfRunsOnlyWhileTheSchedulerAnswers() throws Exception {
+    assertThat(authenticated("GET", "/metrics", null).body().lines()).contains(
+        "entrain_scheduler_up 1.0", "entrain_node_ready{node=\"node1\",version=\"1.0\"} 1.0", "entrain_runs{state=\"running\"} 1.0",
+        "entrain_run_loop{run=\"r1\"} 3.0", "entrain_run_last_loop{run=\"r1\"} 10.0", "entrain_run_checkpoint_loop{run=\"r1\"} 2.0",
+        "entrain_run_recoveries{run=\"r1\"} 0.0", "entrain_run_correlation{run=\"r1\"} NaN", "entrain_run_rate_hertz{run=\"r1\"} NaN",
+        "entrain_run_info{kind=\"train\",owner=\"\",run=\"r1\",stage=\"\",state=\"running\"} 1");
+
+    joined = false;
+    assertThat(authenticated("GET", "/metrics", null).body())
+        .contains("entrain_scheduler_up 0.0", "entrain_root_free_bytes ", "jvm_memory_used_bytes").doesNotContain("entrain_run");
+  }
+
+  @Test
   void shouldRefuseTooLargeOrMisdirectedRequests() throws Exception {
     HttpResponse<String> large = authenticated("POST", "/api/v1/runs", " ".repeat(5000));
     assertThat(large.statusCode()).isEqualTo(413);
