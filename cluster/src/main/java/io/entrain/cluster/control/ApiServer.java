@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.DurationConverters;
@@ -80,7 +79,8 @@ public final class ApiServer {
       InetSocketAddress address = first.localAddress();
       return includesLoopback(address.getAddress())
           ? CompletableFuture.completedStage(List.of(first))
-          : connections.listen(LOOPBACK, address.getPort()).handle((second, failure) -> withLoopback(first, second));
+          : connections.listen(LOOPBACK, address.getPort()).thenApply(second -> List.of(first, second))
+              .exceptionally(_ -> withoutLoopback(first));
     }).handle((bindings, failure) -> {
       if (failure != null) {
         metrics.close();
@@ -113,15 +113,11 @@ public final class ApiServer {
     return address.isAnyLocalAddress() || address.getHostAddress().equals(LOOPBACK);
   }
 
-  /** {@code second}: null if another process, such as a node with another address, uses the port of 127.0.0.1. */
-  private static List<Tcp.ServerBinding> withLoopback(Tcp.ServerBinding first, Tcp.@Nullable ServerBinding second) {
-    if (second == null) {
-      LOG.info(
-          "clients reach this node only at {}, because port {} of {} is in use", first.localAddress(), first.localAddress().getPort(),
-          LOOPBACK);
-      return List.of(first);
-    }
-    return List.of(first, second);
+  /** Another process, such as a node with another address, uses the port of 127.0.0.1. */
+  private static List<Tcp.ServerBinding> withoutLoopback(Tcp.ServerBinding only) {
+    InetSocketAddress address = only.localAddress();
+    LOG.info("clients reach this node only at {}, because port {} of {} is in use", address, address.getPort(), LOOPBACK);
+    return List.of(only);
   }
 
   private static ServerSettings settings(ServerSettings defaults, Limits limits) {

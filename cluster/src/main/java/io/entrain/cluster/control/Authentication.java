@@ -15,23 +15,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out who sends a request: programs present a token, and browsers a cookie that scripts cannot read. */
-final class Authentication {
+/**
+ * Finds out who sends a request: programs present a token, and browsers a cookie that scripts cannot read.
+ *
+ * @param secure whether the API uses TLS
+ */
+record Authentication(AccessList access, Sessions sessions, boolean secure) {
   private static final String BEARER = "bearer ";
   private static final String WRONG_TOKEN =
       "the token is wrong: must be the token of the cluster, or that of a person with access; it may have been removed";
   private static final String COOKIE = "entrain-session-";
-
-  private final AccessList access;
-  private final Sessions sessions;
-  private final boolean secure;
-
-  /** {@code secure}: whether the API uses TLS. */
-  Authentication(AccessList access, Sessions sessions, boolean secure) {
-    this.access = access;
-    this.sessions = sessions;
-    this.secure = secure;
-  }
 
   /** Body of a request to log in. One of both is null. */
   record Login(@Nullable String token, @Nullable String code) {}
@@ -62,10 +55,8 @@ final class Authentication {
     }
     String credentials = tokens.getFirst();
     boolean bearer = tokens.size() == 1 && credentials.toLowerCase(Locale.ROOT).startsWith(BEARER);
-    return Optional.of(credentials)
-        .filter(_ -> bearer)
-        .flatMap(text -> find(text.substring(BEARER.length()).strip()))
-        .orElseThrow(() -> unauthorised(WRONG_TOKEN, ", error=\"invalid_token\""));
+    Optional<Caller> caller = bearer ? find(credentials.substring(BEARER.length()).strip()) : Optional.empty();
+    return caller.orElseThrow(() -> unauthorised(WRONG_TOKEN, ", error=\"invalid_token\""));
   }
 
   private Optional<Caller> find(String token) {

@@ -91,7 +91,11 @@ final class ClientConnections {
     Flow<SslTlsInbound, SslTlsOutbound, NotUsed> http =
         Http.get(system).serverLayer(settings, Optional.of(remote)).reversed().join(answers);
     return tls.map(material -> TLS.create(material::apiEngine, TLSClosing.eagerClose()).reversed().join(http))
-        .orElseGet(() -> TLSPlacebo.getInstance().reversed().join(Flow.of(SessionBytes.class).map(SslTlsInbound.class::cast).via(http)));
+        .orElseGet(() -> withoutTls(http));
+  }
+
+  static Flow<ByteString, ByteString, NotUsed> withoutTls(Flow<SslTlsInbound, SslTlsOutbound, NotUsed> http) {
+    return TLSPlacebo.getInstance().reversed().join(Flow.of(SessionBytes.class).map(SslTlsInbound.class::cast).via(http));
   }
 
   private CompletionStage<HttpResponse> answer(HttpRequest request, Client client) throws Exception {

@@ -6,13 +6,9 @@ import akka.http.javadsl.Http;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.settings.ServerSettings;
-import akka.stream.TLSProtocol.SessionBytes;
-import akka.stream.TLSProtocol.SslTlsInbound;
-import akka.stream.TLSProtocol.SslTlsOutbound;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
-import akka.stream.javadsl.TLSPlacebo;
 import akka.util.ByteString;
 
 /**
@@ -26,10 +22,7 @@ final class FirstRequest {
 
   /** Lets {@code connection} answer the request, without a socket. Does not wait for the answer. */
   static void answer(ActorSystem<?> system, ServerSettings settings, Flow<HttpRequest, HttpResponse, NotUsed> connection) {
-    Flow<SessionBytes, SslTlsOutbound, NotUsed> server =
-        Flow.of(SessionBytes.class)
-            .map(SslTlsInbound.class::cast)
-            .via(Http.get(system).serverLayer(settings).reversed().join(connection));
-    Source.single(TEXT).via(TLSPlacebo.getInstance().reversed().join(server)).runWith(Sink.ignore(), system);
+    Source.single(TEXT).via(ClientConnections.withoutTls(Http.get(system).serverLayer(settings).reversed().join(connection)))
+        .runWith(Sink.ignore(), system);
   }
 }

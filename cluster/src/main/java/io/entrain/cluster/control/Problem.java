@@ -12,6 +12,7 @@ import io.entrain.cluster.transfer.TransferException;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -22,20 +23,16 @@ final class Problem extends RuntimeException {
   static final String MEDIA_TYPE = "application/problem+json";
 
   private final int status;
-  private final String detail;
-  private final transient List<HttpHeader> headers;
-  private final boolean closing;
+  private final transient List<HttpHeader> headers = new ArrayList<>();
+  private boolean closing;
 
-  private Problem(int status, String detail, List<HttpHeader> headers, boolean closing) {
+  private Problem(int status, String detail) {
     super(detail, null, false, false);
     this.status = status;
-    this.detail = detail;
-    this.headers = headers;
-    this.closing = closing;
   }
 
   static Problem of(int status, String detail) {
-    return new Problem(status, detail, List.of(), false);
+    return new Problem(status, detail);
   }
 
   /** What the client learns of a failure. That of an internal error is only in the log of the node. */
@@ -73,12 +70,14 @@ final class Problem extends RuntimeException {
 
   /** Adds a header to the response. */
   Problem with(String header, String value) {
-    return new Problem(status, detail, List.of(RawHeader.create(header, value)), closing);
+    headers.add(RawHeader.create(header, value));
+    return this;
   }
 
   /** Also closes the connection without reading the rest of the request. */
   Problem andClose() {
-    return new Problem(status, detail, headers, true);
+    closing = true;
+    return this;
   }
 
   int status() {
@@ -86,7 +85,7 @@ final class Problem extends RuntimeException {
   }
 
   String detail() {
-    return detail;
+    return String.valueOf(getMessage());
   }
 
   /** Whether to close the connection after the response. */
@@ -98,7 +97,7 @@ final class Problem extends RuntimeException {
   record Fields(String type, String title, int status, String detail) {}
 
   Fields fields() {
-    return new Fields("about:blank", StatusCodes.get(status).reason(), status, detail);
+    return new Fields("about:blank", StatusCodes.get(status).reason(), status, detail());
   }
 
   HttpResponse response() {

@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * The directives around all routes. They check the {@code Host} header, then the token, and turn every failure into a {@link Problem}.
  * After a wrong host or token the connection is closed, so unauthenticated clients can send only one request per connection.
  */
-final class RequestFilter {
+record RequestFilter(ActorSystem<?> system, ApiServerSetup setup, Authentication authentication, AuditLog audit) {
   /** An attribute of a request that runs as soon as its token is accepted, which can be long before the response is ready. */
   static final AttributeKey<Runnable> ON_AUTHENTICATED = AttributeKey.create("on-authenticated", Runnable.class);
 
@@ -64,18 +64,6 @@ final class RequestFilter {
           RawHeader.create("Cache-Control", "no-store"), RawHeader.create("X-Content-Type-Options", "nosniff"),
           RawHeader.create(ReleaseHeader.NAME, Release.version()));
   private static final HttpHeader CLOSE = Connection.create("close");
-
-  private final ActorSystem<?> system;
-  private final ApiServerSetup setup;
-  private final Authentication authentication;
-  private final AuditLog audit;
-
-  RequestFilter(ActorSystem<?> system, ApiServerSetup setup, Authentication authentication, AuditLog audit) {
-    this.system = system;
-    this.setup = setup;
-    this.authentication = authentication;
-    this.audit = audit;
-  }
 
   Limits limits() {
     return setup.limits();

@@ -17,20 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to the scheduler of runs, which may be on another node. */
-final class SchedulerClient {
+record SchedulerClient(ActorSystem<?> system, ActorRef<ControlProtocol.Request> scheduler, LocalNodeStatus localNode, Duration timeout) {
   private static final AtomicLong REQUESTS = new AtomicLong();
-
-  private final ActorSystem<?> system;
-  private final ActorRef<ControlProtocol.Request> scheduler;
-  private final LocalNodeStatus localNode;
-  private final Duration timeout;
-
-  SchedulerClient(ActorSystem<?> system, ActorRef<ControlProtocol.Request> scheduler, LocalNodeStatus localNode, Duration timeout) {
-    this.system = system;
-    this.scheduler = scheduler;
-    this.localNode = localNode;
-    this.timeout = timeout;
-  }
 
   /** Returns the answer of the scheduler; the stage fails with a {@link Problem}. */
   <T extends Reply> CompletionStage<T> ask(Class<T> expected, Function<ActorRef<Reply>, ControlProtocol.Request> request) {

@@ -25,11 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Who may use the directories of the root, by their {@link Ownership}, and which one a name means. People need not write the folder
  * {@code @NAME} for their own directories, and reach those of the cluster's token as {@code @/DIRECTORY}. Does blocking I/O. Thread-safe.
  */
-public final class DirectoryOwners {
+public record DirectoryOwners(ConfinedRoots roots) {
   private static final String PERSONAL = SentDirectory.PERSONAL;
   private static final String IN_ROOT = PERSONAL + "/";
-
-  private final ConfinedRoots roots;
 
   /**
    * A directory that was sent, or that a job has created.
@@ -39,10 +37,6 @@ public final class DirectoryOwners {
    * @param sharedWith the other people who may use it
    */
   public record Listed(String name, @Nullable String owner, long bytes, List<String> sharedWith) {}
-
-  public DirectoryOwners(ConfinedRoots roots) {
-    this.roots = roots;
-  }
 
   private Path root() {
     return roots.roots().getFirst();

@@ -121,15 +121,10 @@ public final class RootFiles {
   }
 
   /**
-   * Reads a part of a file as it was listed. Of a file to which a run appends lines, this is its beginning.
+   * Reads at most {@code maxLength} bytes of a file as it was listed. Of a file to which a run appends lines, this is its beginning.
    *
    * @throws TransferException if the directory has no such file any more
    */
-  public byte[] read(String directory, FileTree.Entry listed, long offset) {
-    return read(directory, listed, offset, Parts.BYTES);
-  }
-
-  /** The same for a part of at most this length. */
   public byte[] read(String directory, FileTree.Entry listed, long offset, int maxLength) {
     Path file = FileTree.resolve(roots.resolve(directory), listed.name());
     int length = Math.min(maxLength, Parts.length(listed.size(), offset));

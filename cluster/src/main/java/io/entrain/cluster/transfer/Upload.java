@@ -69,11 +69,6 @@ public record Upload(String directory, List<SentFile> files, @Nullable String re
     }
   }
 
-  /** Files for a new directory. */
-  public Upload(String directory, List<SentFile> files) {
-    this(directory, files, null, null);
-  }
-
   /**
    * Checks the name of a new directory. It is directly in the root, so that no upload can add files to the directory of somebody else.
    *

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Receives uploads. Each is staged in a folder of {@code ROOT/.entrain/uploads}, and renamed into the root when all parts have arrived. All
  * state is on disk, so that any node can continue an upload. Thread-safe.
  */
-public final class Uploads {
+public record Uploads(ConfinedRoots roots) {
   /** An upload that has received nothing for this time is deleted when another one is offered. */
   static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
@@ -52,18 +52,12 @@ public final class Uploads {
   private static final String MARK = SentDirectory.MARK;
   private static final String ORIGIN = ".origin";
 
-  private final ConfinedRoots roots;
-
   /**
    * How far an upload is.
    *
    * @param missing numbers of the parts that have not arrived; empty: the directory is in the root
    */
   public record State(String id, String directory, List<Integer> missing) {}
-
-  public Uploads(ConfinedRoots roots) {
-    this.roots = roots;
-  }
 
   /** Whether a directory has come from an upload. */
   static boolean wasSent(Path directory) {

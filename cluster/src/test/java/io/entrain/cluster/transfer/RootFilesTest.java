@@ -40,7 +40,7 @@ class RootFilesTest {
   }
 
   private String read(Entry file) {
-    return new String(files.read("data", file, 0), StandardCharsets.UTF_8);
+    return new String(files.read("data", file, 0, Parts.BYTES), StandardCharsets.UTF_8);
   }
 
   @Test

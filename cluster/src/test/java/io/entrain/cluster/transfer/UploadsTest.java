@@ -48,9 +48,13 @@ class UploadsTest {
   }
 
   private void send(String name, byte[] content) {
-    Upload upload = new Upload("data", List.of(file(name, content)));
+    Upload upload = upload("data", List.of(file(name, content)));
     node().receive(offer(upload).id(), 0, content);
     offer(upload);
+  }
+
+  private static Upload upload(String directory, List<SentFile> files) {
+    return new Upload(directory, files, null, null);
   }
 
   @Test
@@ -60,7 +64,7 @@ class UploadsTest {
     byte[] first = Arrays.copyOf(content, Parts.BYTES);
     byte[] last = Arrays.copyOfRange(content, Parts.BYTES, content.length);
     SentFile large = new SentFile("raw/session.h5", content.length, List.of(Parts.checksum(first), Parts.checksum(last)));
-    Upload upload = new Upload("data", List.of(new SentFile("empty", 0, List.of()), large));
+    Upload upload = upload("data", List.of(new SentFile("empty", 0, List.of()), large));
     String id = offer(upload).id();
     node().receive(id, 1, last);
     assertThat(offer(upload).missing()).containsExactly(0);
@@ -76,7 +80,7 @@ class UploadsTest {
 
   @Test
   void shouldRefuseAPartThatWasNotAnnounced() {
-    Upload upload = new Upload("data", List.of(file("a", TEXT)));
+    Upload upload = upload("data", List.of(file("a", TEXT)));
     String id = offer(upload).id();
     assertThatThrownBy(() -> node().receive(id, 0, bytes("test"))).hasMessageContaining("a: has another checksum");
     assertThatThrownBy(() -> node().receive(id, 1, TEXT)).hasMessage("part = 1: must be less than 1");
@@ -86,7 +90,7 @@ class UploadsTest {
 
   @Test
   void shouldNotOverwriteADirectoryThatHasAppearedMeanwhile() {
-    Upload slow = new Upload("data", List.of(file("a", bytes("slow"))));
+    Upload slow = upload("data", List.of(file("a", bytes("slow"))));
     node().receive(offer(slow).id(), 0, bytes("slow"));
     send("a", TEXT);
     assertThatThrownBy(() -> offer(slow)).isInstanceOf(TransferException.class).hasMessageContaining("has another 'data'");
@@ -95,8 +99,8 @@ class UploadsTest {
 
   @Test
   void shouldRemoveOnlyAbandonedUploads() {
-    Path staged = root.resolve(".entrain/uploads").resolve(offer(new Upload("old", List.of(file("a", TEXT)))).id());
-    Upload other = new Upload("new", List.of(file("a", TEXT)));
+    Path staged = root.resolve(".entrain/uploads").resolve(offer(upload("old", List.of(file("a", TEXT)))).id());
+    Upload other = upload("new", List.of(file("a", TEXT)));
     offer(other);
     assertThat(staged).exists();
     node().offer(other, other.directory(), Instant.now().plus(Uploads.ABANDONED_AFTER.multipliedBy(2)));
@@ -106,7 +110,7 @@ class UploadsTest {
   @Test
   void shouldRefuseTooManyBytesBeforeAnyIsSent() {
     long size = Upload.MAX_BYTES + 1;
-    Upload upload = new Upload("data", List.of(new SentFile("a", size, Collections.nCopies((int) Parts.count(size), "0".repeat(64)))));
+    Upload upload = upload("data", List.of(new SentFile("a", size, Collections.nCopies((int) Parts.count(size), "0".repeat(64)))));
     assertThatThrownBy(() -> offer(upload)).hasMessageStartingWith("the files have " + size + " bytes: must be at most");
     assertThat(root).isEmptyDirectory();
   }
@@ -120,13 +124,13 @@ class UploadsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "..", ".entrain", "/data", "others/data"})
   void shouldRefuseNamesOfDirectories(String name) {
-    assertThatThrownBy(() -> new Upload(name, List.of(file("a", TEXT)))).hasMessageStartingWith("directory = ");
+    assertThatThrownBy(() -> upload(name, List.of(file("a", TEXT)))).hasMessageStartingWith("directory = ");
   }
 
   @ParameterizedTest
   @CsvSource({"a, a", "a, A", "a, a/b"})
   void shouldRefuseNamesThatCollide(String one, String other) {
-    assertThatThrownBy(() -> new Upload("data", List.of(file(one, TEXT), file(other, TEXT)))).hasMessageContaining("must differ");
+    assertThatThrownBy(() -> upload("data", List.of(file(one, TEXT), file(other, TEXT)))).hasMessageContaining("must differ");
   }
 
   @ParameterizedTest
@@ -149,7 +153,7 @@ class UploadsTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void shouldKeepOtherAccountsOutOfWhatIsSentOrCreatedByAJob() throws IOException {
-    Upload upload = new Upload("data", List.of(file("a", TEXT)));
+    Upload upload = upload("data", List.of(file("a", TEXT)));
     for (String directory : List.of("data", "@anna/data")) {
       node().receive(node().offer(upload, directory, Instant.now()).id(), 0, TEXT);
       node().offer(upload, directory, Instant.now());
