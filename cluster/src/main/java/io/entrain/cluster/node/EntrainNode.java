@@ -204,16 +204,11 @@ public final class EntrainNode {
   }
 
   private static void requireAllowed(NodeSettings settings, boolean tls, Consumer<String> notices) {
-    BindPolicy policy = new BindPolicy("entrain.node.tls");
     List<BindPolicy.Listener> listeners =
         List.of(
             new BindPolicy.Listener("entrain.node.host", settings.address().host()),
             new BindPolicy.Listener("entrain.node.bind-host", settings.address().bindHost()));
-    switch (policy.decide(listeners, tls, settings.access().insecure())) {
-      case BindPolicy.Decision.Allowed _ -> {}
-      case BindPolicy.Decision.AllowedWithWarning(String warning) -> notices.accept(warning);
-      case BindPolicy.Decision.Refused(String message) -> throw new ConfigException(message);
-    }
+    new BindPolicy("entrain.node.tls").check(listeners, tls, settings.access().insecure()).ifPresent(notices);
   }
 
   private static LinkSecurity security(NodeSettings settings, Optional<TlsMaterial> tls, AccessToken token) {

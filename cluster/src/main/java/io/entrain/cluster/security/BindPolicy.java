@@ -1,10 +1,12 @@
 package io.entrain.cluster.security;
 
+import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -15,30 +17,8 @@ import java.util.stream.Collectors;
  * required.
  */
 public final class BindPolicy {
-  private static final String REQUIREMENT = "HTTPS for the API and mutual TLS for Artery and the data plane";
-
   private final String tlsKey;
   private final Resolver resolver;
-
-  /** Whether a node may listen on the given addresses. */
-  public sealed interface Decision {
-    /** The addresses are allowed. */
-    record Allowed() implements Decision {}
-
-    /**
-     * The addresses are not secure, but the user accepts the risk.
-     *
-     * @param warning several lines, to be printed and logged unchanged
-     */
-    record AllowedWithWarning(String warning) implements Decision {}
-
-    /**
-     * The addresses are refused; the node must not listen.
-     *
-     * @param message setting, value, rule and what to do
-     */
-    record Refused(String message) implements Decision {}
-  }
 
   /**
    * Address on which a node listens.
@@ -71,24 +51,34 @@ public final class BindPolicy {
   }
 
   /**
-   * Decides before any port is opened.
+   * Checks the addresses before any port is opened.
    *
    * @param listeners all addresses on which this node will listen
    * @param tls whether certificates were loaded; they are then used by every listener
    * @param insecure whether {@code --insecure} was given
+   * @return a warning of several lines, if the addresses are not secure but the user accepts the risk
+   * @throws ConfigException with setting, value, rule and remedy, if the node must not listen
    */
-  public Decision decide(List<Listener> listeners, boolean tls, boolean insecure) {
+  public Optional<String> check(List<Listener> listeners, boolean tls, boolean insecure) {
     for (Listener listener : listeners) {
       if (listener.host().isBlank()) {
-        return new Decision.Refused(listener.key() + " = \"\": must be an address or a name; loopback is 127.0.0.1");
+        throw new ConfigException(listener.key() + " = \"\": must be an address or a name; loopback is 127.0.0.1");
       }
     }
-    List<Listener> exposed = listeners.stream().filter(listener -> !isLoopback(listener.host())).toList();
+    String exposed =
+        listeners.stream().filter(listener -> !isLoopback(listener.host())).map(Listener::toString).collect(Collectors.joining(", "));
     if (exposed.isEmpty() || tls) {
-      return new Decision.Allowed();
+      return Optional.empty();
     }
-    String where = exposed.stream().map(Listener::toString).collect(Collectors.joining(", "));
-    return insecure ? new Decision.AllowedWithWarning(warning(where)) : new Decision.Refused(refusal(where));
+    if (!insecure) {
+      throw new ConfigException(
+          exposed + ": can be reached from other machines: needs HTTPS for the API and mutual TLS for Artery and the data plane; create"
+              + " certificates with: entrain certs DIR --node NAME, and set " + tlsKey
+              + "; or listen on 127.0.0.1; or, in a trusted network, give --insecure");
+    }
+    return Optional.of("""
+        INSECURE: %s can be reached from other machines without TLS, because --insecure was given.
+        INSECURE: anybody in this network can read and change all traffic, including the token and your data.""".formatted(exposed));
   }
 
   private boolean isLoopback(String host) {
@@ -98,17 +88,5 @@ public final class BindPolicy {
     } catch (UnknownHostException _) {
       return false;
     }
-  }
-
-  private String refusal(String where) {
-    return where + ": can be reached from other machines: needs " + REQUIREMENT
-        + "; create certificates with: entrain certs DIR --node NAME, and "
-        + "set " + tlsKey + "; or listen on 127.0.0.1; or, in a trusted network, give --insecure";
-  }
-
-  private static String warning(String where) {
-    return """
-        INSECURE: %s can be reached from other machines without TLS, because --insecure was given.
-        INSECURE: anybody in this network can read and change all traffic, including the token and your data.""".formatted(where);
   }
 }

@@ -1,11 +1,13 @@
 package io.entrain.cluster.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.InstanceOfAssertFactories.type;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.config.ConfigException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,28 +18,27 @@ final class BindPolicyTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.8.9.10", "::1", "[::1]", "localhost", "::ffff:127.0.0.1"})
   void shouldAllowLoopbackWithoutTls(String host) {
-    assertThat(decide(host, false, false)).isEqualTo(new BindPolicy.Decision.Allowed());
+    assertThat(check(host, false, false)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "::", "10.0.0.5", "fe80::1", "node-1.lab.org", "mixed.lab.org", "unknown.lab.org", "<getHostAddress>"})
   void shouldRefuseOtherAddressesWithoutTls(String host) {
-    assertThat(decide(host, false, false)).isInstanceOf(BindPolicy.Decision.Refused.class);
+    assertThatThrownBy(() -> check(host, false, false)).isInstanceOf(ConfigException.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "10.0.0.5", "node-1.lab.org"})
   void shouldAllowAnyAddressWithTls(String host) {
-    assertThat(decide(host, true, false)).isEqualTo(new BindPolicy.Decision.Allowed());
-    assertThat(decide(host, true, true)).isEqualTo(new BindPolicy.Decision.Allowed());
+    assertThat(check(host, true, false)).isEmpty();
+    assertThat(check(host, true, true)).isEmpty();
   }
 
   @Test
   void shouldNameSettingValueRuleAndRemedy() {
-    assertThat(decide("0.0.0.0", false, false))
-        .asInstanceOf(type(BindPolicy.Decision.Refused.class))
-        .extracting(BindPolicy.Decision.Refused::message)
-        .asString()
+    assertThatThrownBy(() -> check("0.0.0.0", false, false))
+        .isInstanceOf(ConfigException.class)
+        .message()
         .contains(
             "entrain.artery.host = 0.0.0.0: can be reached from other machines",
             "needs HTTPS for the API and mutual TLS for Artery and the data plane")
@@ -52,43 +53,42 @@ final class BindPolicyTest {
             new BindPolicy.Listener("a", "127.0.0.1"), new BindPolicy.Listener("b", "::1"), new BindPolicy.Listener("c", "10.0.0.5"),
             new BindPolicy.Listener("d", "10.0.0.6"));
 
-    assertThat(policy.decide(listeners, false, false))
-        .asInstanceOf(type(BindPolicy.Decision.Refused.class))
-        .extracting(BindPolicy.Decision.Refused::message)
-        .asString()
+    assertThatThrownBy(() -> policy.check(listeners, false, false))
+        .isInstanceOf(ConfigException.class)
+        .message()
         .startsWith("c = 10.0.0.5, d = 10.0.0.6: ");
   }
 
   @Test
   void shouldWarnIfTheUserAcceptsTheRisk() {
-    assertThat(decide("0.0.0.0", false, true))
-        .asInstanceOf(type(BindPolicy.Decision.AllowedWithWarning.class))
-        .extracting(BindPolicy.Decision.AllowedWithWarning::warning)
+    assertThat(check("0.0.0.0", false, true))
+        .get()
         .asString()
         .contains("INSECURE", "entrain.artery.host = 0.0.0.0", "--insecure");
   }
 
   @Test
   void shouldNotWarnOnLoopback() {
-    assertThat(decide("127.0.0.1", false, true)).isEqualTo(new BindPolicy.Decision.Allowed());
+    assertThat(check("127.0.0.1", false, true)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "  "})
   void shouldAlwaysRefuseAnEmptyAddress(String host) {
-    assertThat(decide(host, true, true)).isInstanceOf(BindPolicy.Decision.Refused.class);
+    assertThatThrownBy(() -> check(host, true, true)).isInstanceOf(ConfigException.class);
   }
 
   @Test
   void shouldResolveNamesByTheSystem() {
     BindPolicy real = new BindPolicy("entrain.tls.folder");
 
-    assertThat(real.decide(List.of(new BindPolicy.Listener("a", "127.0.0.1")), false, false)).isEqualTo(new BindPolicy.Decision.Allowed());
-    assertThat(real.decide(List.of(new BindPolicy.Listener("a", "0.0.0.0")), false, false)).isInstanceOf(BindPolicy.Decision.Refused.class);
+    assertThat(real.check(List.of(new BindPolicy.Listener("a", "127.0.0.1")), false, false)).isEmpty();
+    assertThatThrownBy(() -> real.check(List.of(new BindPolicy.Listener("a", "0.0.0.0")), false, false))
+        .isInstanceOf(ConfigException.class);
   }
 
-  private BindPolicy.Decision decide(String host, boolean tls, boolean insecure) {
-    return policy.decide(
+  private Optional<String> check(String host, boolean tls, boolean insecure) {
+    return policy.check(
         List.of(new BindPolicy.Listener("entrain.api.host", "127.0.0.1"), new BindPolicy.Listener("entrain.artery.host", host)), tls,
         insecure);
   }
