@@ -1,52 +1,25 @@
 package io.entrain.cluster.link;
 
-import java.security.GeneralSecurityException;
+import io.entrain.cluster.security.Secrets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
-/** Proof that a side knows the token: an HMAC of its role, all fields of the hello, and random bytes of both sides. */
-final class HandshakeProof {
-  static final String ALGORITHM = "HmacSHA256";
-  static final int BYTES = 32;
+/**
+ * Proof that a side knows the token: an HMAC of its role, all fields of the hello, and random bytes of both sides.
+ *
+ * @param hello the body of the hello
+ * @param challenge the body of the challenge
+ */
+record HandshakeProof(byte[] token, byte[] hello, byte[] challenge) {
+  static final int BYTES = Secrets.BYTES;
 
   /** The side that gives the proof. Neither side can reuse the proof of the other. */
   enum Role {
-    CONNECTING((byte) 0),
-    ACCEPTING((byte) 1);
-
-    private final byte code;
-
-    Role(byte code) {
-      this.code = code;
-    }
-  }
-
-  private static final SecureRandom RANDOM = new SecureRandom();
-
-  private final SecretKeySpec token;
-  private final byte[] hello;
-  private final byte[] challenge;
-
-  /** Creates the proofs of one handshake from the bodies of its hello and challenge. */
-  HandshakeProof(SecretKeySpec token, byte[] hello, byte[] challenge) {
-    this.token = token;
-    this.hello = hello;
-    this.challenge = challenge;
+    CONNECTING,
+    ACCEPTING
   }
 
   byte[] of(Role role) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(token);
-      mac.update(role.code);
-      mac.update(hello);
-      mac.update(challenge);
-      return mac.doFinal();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return Secrets.hmac(token, new byte[] {role == Role.CONNECTING ? (byte) 0 : 1}, hello, challenge);
   }
 
   /** Checks a proof in constant time. */
@@ -55,8 +28,6 @@ final class HandshakeProof {
   }
 
   static byte[] nonce() {
-    byte[] nonce = new byte[Hello.NONCE_BYTES];
-    RANDOM.nextBytes(nonce);
-    return nonce;
+    return Secrets.bytes(Hello.NONCE_BYTES);
   }
 }

@@ -1,7 +1,6 @@
 package io.entrain.cluster.link;
 
 import java.net.InetSocketAddress;
-import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * also require mutual TLS, unless the user accepts the risk ({@link #insecure}).
  */
 public final class LinkSecurity {
-  private final SecretKeySpec token;
+  private final byte[] token;
   private final @Nullable SSLContext tls;
   private final boolean loopbackOnly;
 
@@ -18,7 +17,7 @@ public final class LinkSecurity {
     if (token.length == 0) {
       throw new IllegalArgumentException("the token is empty");
     }
-    this.token = new SecretKeySpec(token, HandshakeProof.ALGORITHM);
+    this.token = token.clone();
     this.tls = tls;
     this.loopbackOnly = loopbackOnly;
   }
@@ -40,7 +39,7 @@ public final class LinkSecurity {
     return new LinkSecurity(token, null, false);
   }
 
-  SecretKeySpec token() {
+  byte[] token() {
     return token;
   }
 

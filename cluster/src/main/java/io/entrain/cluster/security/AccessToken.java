@@ -1,18 +1,15 @@
 package io.entrain.cluster.security;
 
 import io.entrain.config.ConfigException;
+import io.entrain.files.Directories;
 import io.entrain.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Objects;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable. Only {@link #reveal()} returns the secret.
  */
 public final class AccessToken {
-  private static final int BYTES = 32;
   private static final int CHARACTERS = 43;
   private static final String PURPOSE_PREFIX = "entrain token, purpose: ";
 
@@ -31,7 +27,7 @@ public final class AccessToken {
 
   private AccessToken(byte[] secret) {
     this.secret = secret;
-    this.hashOfText = Sha256.of(encode(secret));
+    this.hashOfText = Sha256.of(Secrets.text(secret));
   }
 
   /**
@@ -50,7 +46,7 @@ public final class AccessToken {
 
   /** Generates a token without writing it to a file. */
   public static AccessToken random() {
-    return new AccessToken(Randomness.secret());
+    return new AccessToken(Secrets.bytes(Secrets.BYTES));
   }
 
   /**
@@ -61,10 +57,9 @@ public final class AccessToken {
    */
   public static AccessToken readOrCreate(Path file) {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      Path absolute = file.toAbsolutePath();
-      createFolders(Objects.requireNonNull(absolute.getParent()));
+      createFolders(Directories.of(file));
       AccessToken made = random();
-      if (PrivateFile.create(absolute, (made.reveal() + "\n").getBytes(StandardCharsets.US_ASCII))) {
+      if (made.create(file)) {
         return made;
       }
     }
@@ -89,7 +84,7 @@ public final class AccessToken {
     }
     try {
       byte[] secret = Base64.getUrlDecoder().decode(text);
-      if (secret.length == BYTES && encode(secret).equals(text)) {
+      if (secret.length == Secrets.BYTES && Secrets.text(secret).equals(text)) {
         return new AccessToken(secret);
       }
     } catch (IllegalArgumentException e) {
@@ -104,14 +99,18 @@ public final class AccessToken {
    * @throws ConfigException if the file exists or cannot be written
    */
   public void saveTo(Path file) {
-    if (!PrivateFile.create(file.toAbsolutePath(), (reveal() + "\n").getBytes(StandardCharsets.US_ASCII))) {
+    if (!create(file)) {
       throw new ConfigException(file + ": exists already: delete it, or choose another file");
     }
   }
 
+  private boolean create(Path file) {
+    return PrivateFile.create(file.toAbsolutePath(), (reveal() + "\n").getBytes(StandardCharsets.US_ASCII));
+  }
+
   /** Returns the token in base64url, to be sent or stored. Must never be printed or logged. */
   public String reveal() {
-    return encode(secret);
+    return Secrets.text(secret);
   }
 
   /**
@@ -130,13 +129,7 @@ public final class AccessToken {
    * @param purpose fixed name, for example {@code data-plane}
    */
   public byte[] keyFor(String purpose) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-      return mac.doFinal((PURPOSE_PREFIX + purpose).getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has HmacSHA256", e);
-    }
+    return Secrets.hmac(secret, (PURPOSE_PREFIX + purpose).getBytes(StandardCharsets.UTF_8));
   }
 
   @Override
@@ -161,10 +154,6 @@ public final class AccessToken {
     } catch (ConfigException e) {
       throw new ConfigException(e.getMessage() + "; to use another file, set --token FILE or entrain.node.token", e);
     }
-  }
-
-  private static String encode(byte[] secret) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
   }
 
   private static String damaged(Path file, String found) {

@@ -52,7 +52,7 @@ public final class CertificateAuthority {
     Path absolute = directory.toAbsolutePath();
     if (!Files.exists(absolute.resolve(FOLDER), LinkOption.NOFOLLOW_LINKS)) {
       PrivateFile.createFolders(absolute);
-      String name = "Entrain CA " + HexFormat.of().formatHex(Randomness.bytes(8));
+      String name = "Entrain CA " + HexFormat.of().formatHex(Secrets.bytes(8));
       PrivateKeyEntry created = keytool.authority(absolute, name, algorithm, validity);
       try (StagedFolder folder = StagedFolder.in(absolute)) {
         String password = Pkcs12.createPassword(folder.path().resolve(TlsFiles.PASSWORD));

@@ -78,7 +78,7 @@ final class Pkcs12 {
 
   /** Generates a password of 256 random bits and writes it to a new file. */
   static String createPassword(Path file) {
-    String password = Randomness.secretText();
+    String password = Secrets.secretText();
     if (!PrivateFile.create(file, (password + "\n").getBytes(StandardCharsets.US_ASCII))) {
       throw new ConfigException(file + ": already exists: must be a new file");
     }

@@ -82,9 +82,9 @@ public final class Tls13 {
   }
 
   private static KeyManager[] keyManagers(PrivateKeyEntry key) throws GeneralSecurityException, IOException {
-    char[] password = Randomness.secretText().toCharArray();
+    char[] password = Secrets.secretText().toCharArray();
     KeyStore store = emptyStore();
-    store.setEntry("node", key, new PasswordProtection(password, PROTECTION, new PBEParameterSpec(Randomness.bytes(SALT_BYTES), 1)));
+    store.setEntry("node", key, new PasswordProtection(password, PROTECTION, new PBEParameterSpec(Secrets.bytes(SALT_BYTES), 1)));
     KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("PKIX");
     keyManagers.init(store, password);
     return keyManagers.getKeyManagers();

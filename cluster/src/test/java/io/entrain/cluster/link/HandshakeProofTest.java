@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cluster.link.HandshakeProof.Role;
 import java.nio.charset.StandardCharsets;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 final class HandshakeProofTest {
@@ -37,8 +37,18 @@ final class HandshakeProofTest {
     }
   }
 
+  /** Nodes of different releases must agree. The values are those of Python's {@code hmac}. */
+  @Test
+  void shouldBeTheHmacOfRoleHelloAndChallenge() {
+    HandshakeProof proof = proof("token", new byte[] {1, 2}, new byte[] {3});
+    assertThat(HexFormat.of().formatHex(proof.of(Role.CONNECTING)))
+        .isEqualTo("266eb0da7a8f9ca3e9346c2f6fab84f6a4719c938c465aad2881ed7d5fd92820");
+    assertThat(HexFormat.of().formatHex(proof.of(Role.ACCEPTING)))
+        .isEqualTo("87505426865e2c19bb5e61298bf44685d81624f16705419c155e5632481501a6");
+  }
+
   private static HandshakeProof proof(String token, byte[] hello, byte[] challenge) {
-    return new HandshakeProof(new SecretKeySpec(token.getBytes(StandardCharsets.UTF_8), HandshakeProof.ALGORITHM), hello, challenge);
+    return new HandshakeProof(token.getBytes(StandardCharsets.UTF_8), hello, challenge);
   }
 
   private static byte[] changed(byte[] bytes, int at) {
