@@ -1,6 +1,7 @@
 package io.entrain.cluster.security;
 
 import io.entrain.config.ConfigException;
+import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
@@ -15,10 +16,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ public final class AccessList {
    */
   public record Caller(String name, Level level, String tokenHash) {
     private String line() {
-      return name + " " + level.name().toLowerCase(Locale.ROOT) + " " + tokenHash;
+      return name + " " + level.name().toLowerCase(Locale.ROOT) + " " + tokenHash + "\n";
     }
   }
 
@@ -142,11 +143,6 @@ public final class AccessList {
     }
   }
 
-  /** Like {@link #admitTo}, for the list beside a token. */
-  public static void admit(Path tokenFile, String name, Level level, AccessToken created) {
-    admitTo(fileBeside(tokenFile), name, level, created);
-  }
-
   /**
    * Gives a person a token, which replaces an earlier one in the list {@code file}.
    *
@@ -154,32 +150,30 @@ public final class AccessList {
    */
   public static void admitTo(Path file, String name, Level level, AccessToken created) {
     requireName(name);
-    List<Caller> others = others(file, name);
-    others.add(new Caller(name, level, hash(created.reveal())));
-    write(file, others);
+    List<Caller> people = editable(file);
+    people.removeIf(person -> person.name().equals(name));
+    people.add(new Caller(name, level, hash(created.reveal())));
+    write(file, people);
   }
 
   /** Removes a person. Returns false if the person is not in the list. */
   public static boolean dismissFrom(Path file, String name) {
-    List<Caller> others = others(file, name);
-    if (!Files.exists(file) || others.size() == read(file).size()) {
-      return false;
+    List<Caller> people = editable(file);
+    boolean listed = people.removeIf(person -> person.name().equals(name));
+    if (listed) {
+      write(file, people);
     }
-    write(file, others);
-    return true;
+    return listed;
   }
 
-  private static List<Caller> others(Path file, String name) {
-    List<Caller> people = new ArrayList<>(Files.exists(file) ? read(file) : List.of());
-    people.removeIf(person -> person.name().equals(name));
-    return people;
+  private static List<Caller> editable(Path file) {
+    return Files.exists(file) ? read(file) : new ArrayList<>();
   }
 
   private static void write(Path file, List<Caller> people) {
-    StringBuilder text = new StringBuilder();
-    people.forEach(person -> text.append(person.line()).append('\n'));
-    PrivateFile.createFolders(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-    PrivateFile.replace(file.toAbsolutePath(), text.toString().getBytes(StandardCharsets.US_ASCII));
+    PrivateFile.createFolders(Directories.of(file));
+    PrivateFile.replace(
+        file.toAbsolutePath(), people.stream().map(Caller::line).collect(Collectors.joining()).getBytes(StandardCharsets.US_ASCII));
   }
 
   private static List<Caller> read(Path file) {

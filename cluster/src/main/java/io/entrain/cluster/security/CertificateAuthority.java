@@ -76,8 +76,7 @@ public final class CertificateAuthority {
 
   private static CertificateAuthority open(Path directory, Keytool keytool) {
     Path store = directory.resolve(FOLDER).resolve(TlsFiles.KEY_STORE);
-    String password = Pkcs12.readPassword(store.resolveSibling(TlsFiles.PASSWORD));
-    PrivateKeyEntry key = Pkcs12.read(store, PrivateFile.Rule.SECRET, password).onlyKey();
+    PrivateKeyEntry key = Pkcs12.keyIn(directory.resolve(FOLDER));
     X509Certificate certificate = (X509Certificate) key.getCertificate();
     if (certificate.getBasicConstraints() < 0 || !Certificates.isIssuedBy(certificate, certificate)) {
       throw new ConfigException(

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates key pairs with X.509 certificates by the {@code keytool} of this Java installation, because the JDK has no public API to sign
@@ -41,13 +43,7 @@ final class Keytool {
    * @param parent folder for temporary files
    */
   PrivateKeyEntry authority(Path parent, String commonName, KeyAlgorithm algorithm, Validity validity) {
-    try (StagedFolder folder = StagedFolder.in(parent)) {
-      String password = Pkcs12.createPassword(folder.path().resolve(TlsFiles.PASSWORD));
-      List<String> command = command(folder, algorithm, commonName, validity);
-      command.addAll(List.of("-ext", "bc:critical=ca:true,pathlen:0", "-ext", "ku:critical=keyCertSign,cRLSign"));
-      run(folder.path(), command);
-      return readKey(folder, password);
-    }
+    return create(parent, null, commonName, algorithm, validity, "bc:critical=ca:true,pathlen:0", "ku:critical=keyCertSign,cRLSign");
   }
 
   /**
@@ -56,38 +52,36 @@ final class Keytool {
    * @param parent folder for temporary files
    */
   PrivateKeyEntry node(Path parent, PrivateKeyEntry authority, NodeName node, KeyAlgorithm algorithm, Validity validity) {
+    return create(
+        parent, authority, node.name(), algorithm, validity, "bc:critical=ca:false", "ku:critical=digitalSignature",
+        "eku=serverAuth,clientAuth", "san=" + String.join(",", node.alternatives()));
+  }
+
+  /** {@code signer}: null for a self-signed certificate. */
+  private PrivateKeyEntry create(
+      Path parent, @Nullable PrivateKeyEntry signer, String commonName, KeyAlgorithm algorithm, Validity validity, String... extensions) {
     try (StagedFolder folder = StagedFolder.in(parent)) {
-      String password = Pkcs12.createPassword(folder.path().resolve(TlsFiles.PASSWORD));
-      PrivateFile.create(store(folder), Pkcs12.withKey(SIGNER, authority, password));
-      List<String> command = command(folder, algorithm, node.name(), validity);
-      command.addAll(List.of("-signer", SIGNER));
-      command.addAll(List.of("-ext", "bc:critical=ca:false", "-ext", "ku:critical=digitalSignature"));
-      command.addAll(List.of("-ext", "eku=serverAuth,clientAuth", "-ext", "san=" + String.join(",", node.alternatives())));
+      Path store = folder.path().resolve("work.p12");
+      Path passwordFile = folder.path().resolve(TlsFiles.PASSWORD);
+      String password = Pkcs12.createPassword(passwordFile);
+      List<String> command = new ArrayList<>();
+      Collections.addAll(
+          command, "-genkeypair", "-alias", CREATED, "-dname", "CN=" + commonName + ", O=Entrain", "-keystore", store.toString(),
+          "-storetype", "PKCS12", "-storepass:file", passwordFile.toString(), "-startdate", "-" + validity.backdated().toSeconds() + "S",
+          "-validity", Integer.toString(validity.days()));
+      command.addAll(algorithm.options());
+      if (signer != null) {
+        PrivateFile.create(store, Pkcs12.withKey(SIGNER, signer, password));
+        Collections.addAll(command, "-signer", SIGNER);
+      }
+      for (String extension : extensions) {
+        Collections.addAll(command, "-ext", extension);
+      }
       run(folder.path(), command);
-      return readKey(folder, password);
-    }
-  }
-
-  private static List<String> command(StagedFolder folder, KeyAlgorithm algorithm, String commonName, Validity validity) {
-    List<String> command = new ArrayList<>(List.of("-genkeypair", "-alias", CREATED, "-dname", "CN=" + commonName + ", O=Entrain"));
-    command.addAll(List.of("-keystore", store(folder).toString(), "-storetype", "PKCS12"));
-    command.addAll(List.of("-storepass:file", folder.path().resolve(TlsFiles.PASSWORD).toString()));
-    command.addAll(List.of("-startdate", "-" + validity.backdated().toSeconds() + "S", "-validity", Integer.toString(validity.days())));
-    command.addAll(algorithm.options());
-    return command;
-  }
-
-  private static PrivateKeyEntry readKey(StagedFolder folder, String password) {
-    Path store = store(folder);
-    try {
       return Pkcs12.of(store, Files.readAllBytes(store), password).key(CREATED);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static Path store(StagedFolder folder) {
-    return folder.path().resolve("work.p12");
   }
 
   /**
@@ -97,7 +91,7 @@ final class Keytool {
    * @throws ConfigException if {@code keytool} is missing
    * @throws IllegalStateException with the output of {@code keytool}, if it fails
    */
-  void run(Path folder, List<String> arguments) {
+  void run(Path folder, List<String> arguments) throws IOException {
     if (!Files.isExecutable(program)) {
       throw new ConfigException(program + ": is missing, but is needed to create certificates: run entrain with a complete JDK or JRE");
     }
@@ -107,13 +101,9 @@ final class Keytool {
     Path log = folder.resolve("keytool.log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     REMOVED_VARIABLES.forEach(builder.environment()::remove);
-    try {
-      int code = finish(builder.start());
-      if (code != 0) {
-        throw new IllegalStateException("keytool failed with code " + code + ": " + readLog(log));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    int code = finish(builder.start());
+    if (code != 0) {
+      throw new IllegalStateException("keytool failed with code " + code + ": " + readLog(log));
     }
   }
 

@@ -103,8 +103,6 @@ public record NodeCertificate(Path folder, X509Certificate certificate, Outcome 
    * @throws ConfigException if a file is missing, damaged or accessible to other users
    */
   static NodeCertificate read(Path folder, Outcome outcome) {
-    TlsFiles files = TlsFiles.in(folder);
-    PrivateKeyEntry key = Pkcs12.read(files.keyStore(), PrivateFile.Rule.SECRET, Pkcs12.readPassword(files.passwordFile())).onlyKey();
-    return new NodeCertificate(folder, (X509Certificate) key.getCertificate(), outcome);
+    return new NodeCertificate(folder, (X509Certificate) Pkcs12.keyIn(folder).getCertificate(), outcome);
   }
 }

@@ -76,6 +76,12 @@ final class Pkcs12 {
     return password;
   }
 
+  /** Reads the only key of the store in the folder of a node or an authority. */
+  static PrivateKeyEntry keyIn(Path folder) {
+    TlsFiles files = TlsFiles.in(folder);
+    return read(files.keyStore(), PrivateFile.Rule.SECRET, readPassword(files.passwordFile())).onlyKey();
+  }
+
   /** Generates a password of 256 random bits and writes it to a new file. */
   static String createPassword(Path file) {
     String password = Secrets.secretText();

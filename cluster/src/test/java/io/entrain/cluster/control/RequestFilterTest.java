@@ -226,7 +226,7 @@ class RequestFilterTest {
   @Test
   void shouldLogWhoMayNotChangeAnything(@TempDir Path folder) {
     AccessToken reading = AccessToken.random();
-    AccessList.admit(folder.resolve("token"), "anna", Level.READ, reading);
+    AccessList.admitTo(AccessList.fileBeside(folder.resolve("token")), "anna", Level.READ, reading);
     HttpRequest request =
         HttpRequest.POST("/change").addHeader(RawHeader.create("Host", "localhost")).addHeader(authorization("Bearer " + reading.reveal()));
 

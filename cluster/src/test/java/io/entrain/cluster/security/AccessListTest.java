@@ -33,7 +33,7 @@ class AccessListTest {
 
   private AccessToken admit(String name, Level level) {
     AccessToken created = AccessToken.random();
-    AccessList.admit(tokenFile, name, level, created);
+    AccessList.admitTo(AccessList.fileBeside(tokenFile), name, level, created);
     return created;
   }
 
