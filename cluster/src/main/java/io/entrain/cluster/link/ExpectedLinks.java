@@ -1,7 +1,6 @@
 package io.entrain.cluster.link;
 
 import java.io.Closeable;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +61,7 @@ final class ExpectedLinks implements Closeable {
   }
 
   /** Delivers a reserved link after its handshake; closes it if the link is no longer expected. */
-  synchronized void deliver(Hello hello, Wire wire) throws IOException {
+  synchronized void deliver(Hello hello, Wire wire) {
     CompletableFuture<Wire> arrival = wires.get(hello.from());
     if (arrival == null || !arrival.complete(wire)) {
       wire.close();
@@ -90,17 +89,20 @@ final class ExpectedLinks implements Closeable {
     } catch (CancellationException e) {
       throw closedException();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LinkException(LinkException.Kind.CLOSED, null, "interrupted while opening the links of " + epoch, e);
+      throw LinkException.interruptedOpening(epoch, e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
     }
   }
 
   /** Waits for {@code nanos}; throws {@link LinkException} as soon as the links are closed. */
-  void pause(long nanos) throws InterruptedException {
-    if (closed.await(nanos, TimeUnit.NANOSECONDS)) {
-      throw closedException();
+  void pause(long nanos) {
+    try {
+      if (closed.await(nanos, TimeUnit.NANOSECONDS)) {
+        throw closedException();
+      }
+    } catch (InterruptedException e) {
+      throw LinkException.interruptedOpening(epoch, e);
     }
   }
 
@@ -114,11 +116,7 @@ final class ExpectedLinks implements Closeable {
     closed.countDown();
     for (CompletableFuture<Wire> arrival : wires.values()) {
       if (!arrival.cancel(false) && !arrival.isCancelled()) {
-        try {
-          arrival.join().close();
-        } catch (IOException e) {
-          // Nothing was sent over it.
-        }
+        arrival.join().close();
       }
     }
   }

@@ -9,31 +9,19 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** Performs the handshake of one accepted connection, in its own thread, and delivers the link if it is expected. */
-final class HandshakeServer implements Runnable {
+/**
+ * Performs the handshake of one accepted connection, in its own thread, and delivers the link if it is expected.
+ *
+ * @param wire the connection, which is closed unless it becomes a link
+ * @param deadline as a value of {@link System#nanoTime()}
+ * @param pending holds the connection until the peer is authenticated
+ * @param expected supplies the expected links of the current epoch, or null if there is none
+ */
+record HandshakeServer(Wire wire, LinkSecurity security, long deadline, LinkAcceptor.Pending pending, Supplier<ExpectedLinks> expected)
+    implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeServer.class);
-
-  private final Wire wire;
-  private final LinkSecurity security;
-  private final long deadline;
-  private final LinkAcceptor.Pending pending;
-  private final Supplier<ExpectedLinks> expected;
-
-  /**
-   * Handles the connection {@code wire}, which is closed unless it becomes a link.
-   *
-   * @param deadline as a value of {@link System#nanoTime()}
-   * @param pending holds the connection until the peer is authenticated
-   * @param expected supplies the expected links of the current epoch, or null if there is none
-   */
-  HandshakeServer(Wire wire, LinkSecurity security, long deadline, LinkAcceptor.Pending pending, Supplier<ExpectedLinks> expected) {
-    this.wire = wire;
-    this.security = security;
-    this.deadline = deadline;
-    this.pending = pending;
-    this.expected = expected;
-  }
 
   @Override
   public void run() {
@@ -43,11 +31,7 @@ final class HandshakeServer implements Runnable {
       admit();
       admitted = true;
     } catch (RefusedException e) {
-      if (e.reply() == HandshakeReply.NOT_YET) {
-        LOG.debug("refused a link from {}: {}", from, e.getMessage());
-      } else {
-        LOG.warn("refused a link from {}: {}", from, e.getMessage());
-      }
+      LOG.atLevel(e.reply() == HandshakeReply.NOT_YET ? Level.DEBUG : Level.WARN).log("refused a link from {}: {}", from, e.getMessage());
     } catch (ClosedChannelException e) {
       LOG.debug("dropped the connection of {}", from, e);
     } catch (IOException e) {
@@ -55,7 +39,7 @@ final class HandshakeServer implements Runnable {
     } finally {
       pending.remove(wire.channel());
       if (!admitted) {
-        close();
+        wire.close();
       }
     }
   }
@@ -129,13 +113,5 @@ final class HandshakeServer implements Runnable {
 
   private static byte[] reply(HandshakeReply reply, byte[] proof) {
     return ByteBuffer.allocate(Message.REPLY.bodyBytes()).putInt(reply.code()).put(proof).array();
-  }
-
-  private void close() {
-    try {
-      wire.close();
-    } catch (IOException e) {
-      LOG.debug("cannot close a refused connection", e);
-    }
   }
 }

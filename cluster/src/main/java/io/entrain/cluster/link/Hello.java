@@ -24,16 +24,13 @@ record Hello(byte[] run, long epoch, int from, int to, int neurons, int delay, b
 
   static Hello read(byte[] body) {
     ByteBuffer in = ByteBuffer.wrap(body);
-    byte[] run = new byte[RUN_BYTES];
-    byte[] nonce = new byte[NONCE_BYTES];
-    in.get(run);
-    long epoch = in.getLong();
-    int from = in.getInt();
-    int to = in.getInt();
-    int neurons = in.getInt();
-    int delay = in.getInt();
-    in.get(nonce);
-    return new Hello(run, epoch, from, to, neurons, delay, nonce);
+    return new Hello(take(in, RUN_BYTES), in.getLong(), in.getInt(), in.getInt(), in.getInt(), in.getInt(), take(in, NONCE_BYTES));
+  }
+
+  private static byte[] take(ByteBuffer in, int count) {
+    byte[] bytes = new byte[count];
+    in.get(bytes);
+    return bytes;
   }
 
   byte[] toBytes() {

@@ -13,30 +13,15 @@ import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 import javax.net.ssl.SSLException;
 
-/** Opens the links of one epoch to other nodes. Repeats attempts until the peer has opened the same epoch, or refuses permanently. */
-final class LinkConnector {
+/**
+ * Opens the links of one epoch to other nodes. Repeats attempts until the peer has opened the same epoch, or refuses permanently.
+ *
+ * @param expected further attempts end when this is closed
+ * @param deadline as a value of {@link System#nanoTime()}
+ */
+record LinkConnector(LinkSecurity security, LinkSettings settings, LinkEpoch epoch, ExpectedLinks expected, long deadline) {
   private static final long SHORTEST_PAUSE_NANOS = 5_000_000L;
   private static final long LONGEST_PAUSE_NANOS = 500_000_000L;
-
-  private final LinkSecurity security;
-  private final LinkSettings settings;
-  private final LinkEpoch epoch;
-  private final ExpectedLinks expected;
-  private final long deadline;
-
-  /**
-   * Creates a connector for the links of {@code epoch}.
-   *
-   * @param expected further attempts end when this is closed
-   * @param deadline as a value of {@link System#nanoTime()}
-   */
-  LinkConnector(LinkAcceptor acceptor, LinkEpoch epoch, ExpectedLinks expected, long deadline) {
-    this.security = acceptor.security();
-    this.settings = acceptor.settings();
-    this.epoch = epoch;
-    this.expected = expected;
-    this.deadline = deadline;
-  }
 
   /** Returns a wire to the peer after a successful handshake; else throws {@link LinkException}. */
   Wire connect(int peer, InetSocketAddress address) {
@@ -54,7 +39,7 @@ final class LinkConnector {
         throw new LinkException(
             Kind.REFUSED, peer, "the TLS handshake with " + name(peer, address) + " failed for " + epoch + ": " + e.getMessage(), e);
       } catch (ClosedByInterruptException e) {
-        throw new LinkException(Kind.CLOSED, null, "interrupted while opening the links of " + epoch, e);
+        throw LinkException.interruptedOpening(epoch, e);
       } catch (SocketTimeoutException e) {
         problem = problem == null ? e : problem;
       } catch (IOException e) {
@@ -66,17 +51,8 @@ final class LinkConnector {
             Kind.TIMED_OUT, peer, name(peer, address) + " did not open its link of " + epoch + " in time: " + problem.getMessage(),
             problem);
       }
-      pause(Math.min(pause, rest));
+      expected.pause(Math.min(pause, rest));
       pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
-    }
-  }
-
-  private void pause(long nanos) {
-    try {
-      expected.pause(nanos);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LinkException(Kind.CLOSED, null, "interrupted while opening the links of " + epoch, e);
     }
   }
 

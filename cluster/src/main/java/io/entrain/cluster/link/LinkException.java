@@ -34,6 +34,17 @@ public final class LinkException extends RuntimeException {
     this(kind, peer, message, null);
   }
 
+  /** This node has closed its links. No peer is at fault. */
+  static LinkException closed(LinkEpoch epoch, @Nullable Throwable cause) {
+    return new LinkException(Kind.CLOSED, null, "this node closed its links of " + epoch, cause);
+  }
+
+  /** Keeps the thread marked as interrupted. */
+  static LinkException interruptedOpening(LinkEpoch epoch, Exception cause) {
+    Thread.currentThread().interrupt();
+    return new LinkException(Kind.CLOSED, null, "interrupted while opening the links of " + epoch, cause);
+  }
+
   public Kind kind() {
     return kind;
   }

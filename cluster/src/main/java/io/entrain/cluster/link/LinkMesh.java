@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Selector;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -57,6 +58,7 @@ public final class LinkMesh implements Closeable {
       LinkAcceptor acceptor, LinkSettings settings, LinkEpoch epoch, Map<Integer, InetSocketAddress> addresses) {
     long deadline = System.nanoTime() + settings.opening().toNanos();
     ExpectedLinks expected = acceptor.expect(epoch);
+    LinkConnector connector = new LinkConnector(acceptor.security(), acceptor.settings(), epoch, expected, deadline);
     List<PeerLink> links = new ArrayList<>();
     ExchangePlan plan = epoch.plan();
     try {
@@ -66,7 +68,7 @@ public final class LinkMesh implements Closeable {
           if (address == null) {
             throw new IllegalArgumentException("the address of node " + peer + " is missing");
           }
-          links.add(new PeerLink(epoch, plan, peer, new LinkConnector(acceptor, epoch, expected, deadline).connect(peer, address)));
+          links.add(new PeerLink(epoch, plan, peer, connector.connect(peer, address)));
         }
       }
       for (int peer : plan.linked().reversed()) {
@@ -137,7 +139,7 @@ public final class LinkMesh implements Closeable {
     try {
       selector.select(_ -> {}, SpikeExchange.POLL_NANOS / 1_000_000);
     } catch (ClosedSelectorException e) {
-      throw new LinkException(Kind.CLOSED, null, "this node closed its links of " + epoch, e);
+      throw LinkException.closed(epoch, e);
     } catch (IOException e) {
       throw new LinkException(Kind.LOST, null, "cannot wait for the peers of " + epoch + ": " + e.getMessage(), e);
     }
@@ -163,17 +165,13 @@ public final class LinkMesh implements Closeable {
 
   /** Number of frames from earlier epochs that were discarded. */
   public long staleFrames() {
-    long frames = 0;
-    for (PeerLink link : links) {
-      frames += link.staleFrames();
-    }
-    return frames;
+    return Arrays.stream(links).mapToLong(PeerLink::staleFrames).sum();
   }
 
   /** Closes all links. May be called from any thread; a thread that waits in {@link #exchange} gets a {@link LinkException}. */
   @Override
   public void close() {
-    failure.compareAndSet(null, new LinkException(Kind.CLOSED, null, "this node closed its links of " + epoch));
+    failure.compareAndSet(null, LinkException.closed(epoch, null));
     closeAll(expected, List.of(links));
     try {
       selector.close();

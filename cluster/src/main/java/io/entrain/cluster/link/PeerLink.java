@@ -82,7 +82,7 @@ final class PeerLink implements Closeable {
     out.compact();
     try {
       if (out.remaining() < outgoing.maxFrameBytes()) {
-        throw new LinkException(Kind.PROTOCOL, peer, epoch.name(peer) + " has not read the two frames before " + place());
+        throw protocolError("has not read the two frames before " + place());
       }
       outgoing.encode(epoch.number(), spikes, out);
     } finally {
@@ -176,11 +176,10 @@ final class PeerLink implements Closeable {
     }
     int culprit = latest.culprit();
     if (!epoch.nodes().containsKey(culprit)) {
-      throw new LinkException(
-          Kind.PROTOCOL, peer, epoch.name(peer) + " sent a notice about node " + culprit + ", which is not in " + epoch);
+      throw protocolError("sent a notice about node " + culprit + ", which is not in " + epoch);
     }
     if (++notices > MOST_NOTICES) {
-      throw new LinkException(Kind.PROTOCOL, peer, epoch.name(peer) + " sent more than " + MOST_NOTICES + " notices before " + place());
+      throw protocolError("sent more than " + MOST_NOTICES + " notices before " + place());
     }
     if (latest.ended()) {
       throw new LinkException(
@@ -226,12 +225,10 @@ final class PeerLink implements Closeable {
   private void requireExpected(SpikeBatch batch, SpikeBatch expected) {
     if (!batch.hasStepsOf(expected)) {
       boolean again = received > 0 && batch.hasStepsOf(batches[(received + 1) & 1][0]);
-      throw new LinkException(
-          Kind.PROTOCOL, peer, epoch.name(peer) + " sent " + batch + " in " + epoch + (again ? " twice" : "") + "; expected " + expected);
+      throw protocolError("sent " + batch + " in " + epoch + (again ? " twice" : "") + "; expected " + expected);
     }
     if (incoming.countSpikeFrames(in) > 1) {
-      throw new LinkException(
-          Kind.PROTOCOL, peer, epoch.name(peer) + " sent two frames after " + place() + ", before it had the spikes of this node");
+      throw protocolError("sent two frames after " + place() + ", before it had the spikes of this node");
     }
   }
 
@@ -245,20 +242,20 @@ final class PeerLink implements Closeable {
         key.interestOps(interest);
       }
     } catch (ClosedChannelException | CancelledKeyException | ClosedSelectorException e) {
-      throw closedHere(e);
+      throw LinkException.closed(epoch, e);
     }
   }
 
   private LinkException lost(IOException cause) {
     if (closed || cause instanceof ClosedChannelException) {
-      return closedHere(cause);
+      return LinkException.closed(epoch, cause);
     }
     return new LinkException(
         Kind.LOST, peer, "the link to " + epoch.name(peer) + " failed at " + place() + ": " + cause.getMessage(), cause);
   }
 
-  private LinkException closedHere(Exception cause) {
-    return new LinkException(Kind.CLOSED, null, "this node closed its links of " + epoch, cause);
+  private LinkException protocolError(String what) {
+    return new LinkException(Kind.PROTOCOL, peer, epoch.name(peer) + " " + what);
   }
 
   private String place() {
@@ -269,10 +266,6 @@ final class PeerLink implements Closeable {
   @Override
   public void close() {
     closed = true;
-    try {
-      wire.close();
-    } catch (IOException e) {
-      // No data can be lost: all frames were sent, or the epoch has failed.
-    }
+    wire.close();
   }
 }

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import org.slf4j.LoggerFactory;
 
 /** A non-blocking connection, with or without encryption. For one thread, except {@link #close}. */
 interface Wire extends Closeable {
@@ -33,9 +34,14 @@ interface Wire extends Closeable {
 
   SocketChannel channel();
 
+  /** Cannot fail: no data can be lost, because all frames were sent, or the epoch has failed. */
   @Override
-  default void close() throws IOException {
-    channel().close();
+  default void close() {
+    try {
+      channel().close();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(Wire.class).debug("cannot close a link", e);
+    }
   }
 
   /** A connection without encryption. */
