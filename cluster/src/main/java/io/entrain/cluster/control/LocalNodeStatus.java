@@ -1,15 +1,12 @@
 package io.entrain.cluster.control;
 
-/** Status of the node on which the API server runs. Called frequently and from several threads; must not block. */
-public interface LocalNodeStatus {
-  String node();
+import java.util.function.BooleanSupplier;
 
-  /** Release of Entrain. */
-  String version();
-
-  /** Whether the process works; if false, it should be restarted. */
-  boolean live();
-
-  /** Whether the node is a member of its cluster and can serve clients. */
-  boolean ready();
-}
+/**
+ * Status of the node on which the API server runs. It is asked frequently and from several threads, so its suppliers must not block.
+ *
+ * @param version release of Entrain
+ * @param live whether the process works; if false, it should be restarted
+ * @param ready whether the node is a member of its cluster and can serve clients
+ */
+public record LocalNodeStatus(String node, String version, BooleanSupplier live, BooleanSupplier ready) {}

@@ -70,7 +70,7 @@ final class MetricsPage implements AutoCloseable {
           gauges.add("entrain.scheduler.up", "Whether the scheduler of runs answered.", failure == null ? 1 : 0);
           gauges.add("entrain.root.free.bytes", "Free space for the root of the runs.", root.toFile().getUsableSpace());
           gauges.with("node", localNode.node(), "version", localNode.version())
-              .add("entrain.node.ready", "Whether this node is a member of its cluster.", localNode.ready() ? 1 : 0);
+              .add("entrain.node.ready", "Whether this node is a member of its cluster.", localNode.ready().getAsBoolean() ? 1 : 0);
           return HttpResponse.create().withEntity(TEXT, (gauges.page.scrape() + process.scrape()).getBytes(StandardCharsets.UTF_8));
         });
   }

@@ -93,8 +93,8 @@ final class Routes {
       case GET_DESCRIPTION -> completedFuture(ApiJson.response(200, ApiDescription.create()));
       case GET_METRICS -> metrics.show();
       case SHOW_PAGE -> completedFuture(page.show());
-      case IS_LIVE -> health(localNode.live());
-      case IS_READY -> health(localNode.ready());
+      case IS_LIVE -> health(localNode.live().getAsBoolean());
+      case IS_READY -> health(localNode.ready().getAsBoolean());
     };
   }
 

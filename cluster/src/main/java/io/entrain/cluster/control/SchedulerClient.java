@@ -28,7 +28,7 @@ record SchedulerClient(ActorSystem<?> system, ActorRef<ControlProtocol.Request> 
   /** Like {@link #ask(Class, Function)}; the scheduler may delay its answer by {@code waiting}. */
   <T extends Reply> CompletionStage<T> ask(
       Class<T> expected, Function<ActorRef<Reply>, ControlProtocol.Request> request, Duration waiting) {
-    if (!localNode.ready()) {
+    if (!localNode.ready().getAsBoolean()) {
       return CompletableFuture.failedStage(
           Problem.later("node " + localNode.node() + " is not a member of its cluster yet, or no longer"));
     }

@@ -40,26 +40,8 @@ public final class ApiServerFactory {
 
   private static LocalNodeStatus localStatus(EntrainNode.ServerContext server) {
     Cluster cluster = Cluster.get(server.system());
-    return new LocalNodeStatus() {
-      @Override
-      public String node() {
-        return MemberName.of(cluster.selfMember());
-      }
-
-      @Override
-      public String version() {
-        return server.release();
-      }
-
-      @Override
-      public boolean live() {
-        return !cluster.isTerminated();
-      }
-
-      @Override
-      public boolean ready() {
-        return cluster.selfMember().status().equals(MemberStatus.up());
-      }
-    };
+    return new LocalNodeStatus(
+        MemberName.of(cluster.selfMember()), server.release(), () -> !cluster.isTerminated(),
+        () -> cluster.selfMember().status().equals(MemberStatus.up()));
   }
 }

@@ -9,22 +9,8 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Warns while a node runs that its certificates end soon or cannot be read any more. Does blocking I/O, for a few milliseconds. */
-final class CertificateCheck implements Runnable {
+record CertificateCheck(Path folder, Clock clock, Consumer<String> warnings) implements Runnable {
   static final Duration INTERVAL = Duration.ofHours(12);
-
-  private final Path folder;
-  private final Clock clock;
-  private final Consumer<String> warnings;
-
-  CertificateCheck(Path folder, Consumer<String> warnings) {
-    this(folder, Clock.systemUTC(), warnings);
-  }
-
-  CertificateCheck(Path folder, Clock clock, Consumer<String> warnings) {
-    this.folder = folder;
-    this.clock = clock;
-    this.warnings = warnings;
-  }
 
   @Override
   public void run() {

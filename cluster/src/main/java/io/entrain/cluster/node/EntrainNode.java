@@ -29,10 +29,12 @@ import io.entrain.cluster.shard.NodeHardware;
 import io.entrain.cluster.shard.ShardOpener;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.files.IoFailures;
 import io.entrain.training.plugin.PluginLoader;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -176,13 +178,9 @@ public final class EntrainNode {
   }
 
   private static ConfigException bindFailure(String key, int port, String address, Exception e) {
-    Throwable cause = e;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
     return new ConfigException(
         "entrain.node.%s = %d: the node cannot listen at %s: %s; choose another port, or 0 for any free port"
-            .formatted(key, port, address, cause.getMessage()),
+            .formatted(key, port, address, IoFailures.rootCause(e)),
         e);
   }
 
@@ -321,7 +319,7 @@ public final class EntrainNode {
 
   /** Certificates can end while the node runs, and can be replaced by new ones, which it uses after a restart. */
   private void checkCertificates() {
-    CertificateCheck check = new CertificateCheck(settings.access().tls().orElseThrow(), LOG::warn);
+    CertificateCheck check = new CertificateCheck(settings.access().tls().orElseThrow(), Clock.systemUTC(), LOG::warn);
     system.scheduler().scheduleWithFixedDelay(CertificateCheck.INTERVAL, CertificateCheck.INTERVAL, check, system.executionContext());
   }
 

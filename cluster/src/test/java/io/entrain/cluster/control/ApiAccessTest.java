@@ -82,7 +82,8 @@ class ApiAccessTest {
     ApiServerSetup setup = new ApiServerSetup(
         "127.0.0.1", 0, AccessList.in(folder.resolve("people"), AccessToken.random()), new HostCheck("host", List.of()), Optional.empty(),
         ConfinedRoots.of("root", List.of(root)), new Limits(never, never, never, never, never, 1 << 10, 64, 64));
-    server = ApiServer.open(KIT.system(), scheduler, new NodeInTest(() -> true), setup).toCompletableFuture().join();
+    LocalNodeStatus node = new LocalNodeStatus("node1", "1.0", () -> true, () -> true);
+    server = ApiServer.open(KIT.system(), scheduler, node, setup).toCompletableFuture().join();
   }
 
   @AfterEach

@@ -94,7 +94,8 @@ class ApiServerTest {
       }
       return Behaviors.same();
     }));
-    server = setup -> ApiServer.open(kit.system(), scheduler, new NodeInTest(() -> joined), setup).toCompletableFuture().join().address()
+    LocalNodeStatus node = new LocalNodeStatus("node1", "1.0", () -> true, () -> joined);
+    server = setup -> ApiServer.open(kit.system(), scheduler, node, setup).toCompletableFuture().join().address()
         .getPort();
     port = server.applyAsInt(setup(Optional.empty()));
   }

@@ -76,7 +76,8 @@ class RoutesTest {
     ApiServerSetup setup = new ApiServerSetup(
         "127.0.0.1", 0, AccessList.in(folder.resolve("people"), CLUSTER), new HostCheck("host", List.of()), Optional.empty(),
         ConfinedRoots.of("root", List.of(folder)), Limits.DEFAULT);
-    port = ApiServer.open(KIT.system(), KIT.system().ignoreRef(), new NodeInTest(() -> false), setup).toCompletableFuture().join().address()
+    LocalNodeStatus node = new LocalNodeStatus("node1", "1.0", () -> true, () -> false);
+    port = ApiServer.open(KIT.system(), KIT.system().ignoreRef(), node, setup).toCompletableFuture().join().address()
         .getPort();
   }
 
