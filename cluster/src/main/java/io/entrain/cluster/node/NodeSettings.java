@@ -147,8 +147,8 @@ public record NodeSettings(
         runs(node),
         LinkSettings.DEFAULT
             .withSpin(duration(node, "links.spin"))
-            .withSilence(duration(node, "links.silence"))
-            .withOpening(duration(node, "links.opening")));
+            .withSilence(timeout(node, "links.silence"))
+            .withOpening(timeout(node, "links.opening")));
   }
 
   /** Where the node listens follows from where it is reached, unless it is set. */
@@ -212,7 +212,7 @@ public record NodeSettings(
         new PlacementSettings(
             atLeast(node, "min-nodes", 1), duration(node, "rebalance-after"), duration(node, "shared-directory-timeout"),
             slowestFactor(node), node.getDuration("size-trial").isZero()),
-        retries(node.getConfig("recovery")));
+        retries(node));
   }
 
   private static double slowestFactor(Config node) {
@@ -224,14 +224,14 @@ public record NodeSettings(
     return value;
   }
 
-  private static RetryPolicy retries(Config recovery) {
+  private static RetryPolicy retries(Config node) {
     return new RetryPolicy(
-        duration(recovery, "first-wait"),
-        recovery.getDouble("factor"),
-        duration(recovery, "longest-wait"),
-        duration(recovery, "reset-after"),
-        recovery.getDouble("jitter"),
-        recovery.getInt("failures"));
+        duration(node, "recovery.first-wait"),
+        node.getDouble("recovery.factor"),
+        duration(node, "recovery.longest-wait"),
+        duration(node, "recovery.reset-after"),
+        node.getDouble("recovery.jitter"),
+        node.getInt("recovery.failures"));
   }
 
   private static Set<String> roles(Config node) {
@@ -256,6 +256,13 @@ public record NodeSettings(
       throw refuse(key, node.getString(key), "must be 0 to " + MAX_DURATION.toDays() + " days");
     }
     return value;
+  }
+
+  private static Duration timeout(Config node, String key) {
+    if (!node.getDuration(key).isPositive()) {
+      throw refuse(key, node.getString(key), "must be above 0");
+    }
+    return duration(node, key);
   }
 
   private static int atLeast(Config node, String key, int min) {
