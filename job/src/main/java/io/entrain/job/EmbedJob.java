@@ -41,7 +41,7 @@ public final class EmbedJob {
 
   /** Each condition has at least this number of loops, and at most as many as trials of this duration need. */
   private static final int MIN_LOOPS = 50;
-  private static final double SHORTEST_S = 0.5;
+  private static final double MIN_TRIAL_S = 0.5;
 
   /** The tables of the result. Later comparisons and analyses replace them. */
   private static final List<String> TABLES =
@@ -169,7 +169,7 @@ public final class EmbedJob {
   private TrainJob.Result train(ExperimentDirectory opened) {
     int conditions = Experiment.read(opened).trainedTasks().size();
     double trialS = opened.loaded().experiment().time().trainDurationMs() / 1000;
-    int perCondition = Math.max(MIN_LOOPS, (int) Math.ceil(EmbedRequest.TRAINED_SECONDS / Math.max(SHORTEST_S, trialS)));
+    int perCondition = Math.max(MIN_LOOPS, (int) Math.ceil(EmbedRequest.TRAINED_SECONDS / Math.max(MIN_TRIAL_S, trialS)));
     int loops = Objects.requireNonNullElse(request.loops, perCondition * conditions);
     TrainOptions options = new TrainOptions(loops, loops, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     return TrainJob.run(new TrainJob.Request(directory, options, true), opened, reporter.context());
