@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /**
  * Finds out whether neurons fire differently in different tasks already at the beginning of their trials. If they do, the animal knew the
@@ -17,7 +18,7 @@ import java.util.Random;
  */
 public final class EarlyDifference {
   /** There are too few spikes in a shorter time. */
-  public static final double SHORTEST_MS = 50;
+  private static final double MIN_PERIOD_MS = 50;
 
   private static final int DIVISIONS = 200;
 
@@ -69,9 +70,13 @@ public final class EarlyDifference {
     }
   }
 
-  /** Whether the tasks differ in the first {@code untilMs} of the trials. */
-  public static boolean exists(SpikeTrains spikes, double untilMs) {
-    return untilMs >= SHORTEST_MS && spikes.neurons() > 0 && new EarlyDifference(spikes, untilMs).isNoChance();
+  /** Whether the tasks differ in the first {@code untilMs} of the trials, which are not read if this time is too short. */
+  public static boolean exists(Supplier<SpikeTrains> trials, double untilMs) {
+    if (untilMs < MIN_PERIOD_MS) {
+      return false;
+    }
+    SpikeTrains spikes = trials.get();
+    return spikes.neurons() > 0 && new EarlyDifference(spikes, untilMs).isNoChance();
   }
 
   /** Whether the tasks differ in more of the independent populations than chance explains, by three standard deviations. */

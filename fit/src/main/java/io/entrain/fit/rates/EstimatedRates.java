@@ -277,9 +277,10 @@ public final class EstimatedRates implements RatesToLearn {
 
   @Override
   public boolean differBetweenTasks(double untilMs) {
-    return untilMs >= EarlyDifference.SHORTEST_MS && differences.computeIfAbsent(
+    return differences.computeIfAbsent(
         untilMs,
-        time -> EarlyDifference.existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(each.trials(tasks()), time))));
+        time -> EarlyDifference
+            .existsOverall(SessionPart.map(populations, each -> EarlyDifference.exists(() -> each.trials(tasks()), time))));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.entrain.fit.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
@@ -38,7 +39,7 @@ class EarlyDifferenceTest {
   }
 
   private static long found(double fromMs, double untilMs) {
-    return new Random(0).ints(20).filter(seed -> EarlyDifference.exists(session(seed, fromMs), untilMs)).count();
+    return new Random(0).ints(20).filter(seed -> EarlyDifference.exists(() -> session(seed, fromMs), untilMs)).count();
   }
 
   @Test
@@ -53,6 +54,11 @@ class EarlyDifferenceTest {
 
   @Test
   void shouldNotJudgeAFewMilliseconds() {
-    assertThat(EarlyDifference.exists(session(1, 0), 20)).isFalse();
+    assertThat(EarlyDifference.exists(() -> session(1, 0), 20)).isFalse();
+  }
+
+  @Test
+  void shouldNotReadTheTrialsForAFewMilliseconds() {
+    assertThat(EarlyDifference.exists(() -> fail("the trials were read"), 20)).isFalse();
   }
 }
