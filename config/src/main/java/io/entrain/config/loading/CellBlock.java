@@ -75,7 +75,7 @@ final class CellBlock {
         at(key, block, name);
         throw new ValueException(
             RESERVED.contains(name)
-                ? name + " has a meaning of its own; choose another name"
+                ? name + " is a reserved name; choose another one"
                 : "a name has at most 40 letters, digits and underscores, and begins with no digit");
       }
     }

@@ -146,7 +146,7 @@ class EquationReaderTest {
         "threshold = | treshold = | treshold = | unknown key, did you mean threshold? | 11",
         "state { v = | state { u = | state = { ... } | must have the membrane potential v | 6",
         "w = 0 pA | w = 0 pA, a = 1 | state.a = 1 | a is also a parameter | 6",
-        "b = 80.5 pA | b = 80.5 pA, I = 1 pA | parameters.I = 1 pA | I has a meaning of its own | 4",
+        "b = 80.5 pA | b = 80.5 pA, I = 1 pA | parameters.I = 1 pA | I is a reserved name | 4",
         "b = 80.5 pA | b = 80.5 pA, tauw = 1 s | parameters.tauw = 1 s | no equation uses this parameter, did you mean tau_w? | 4",
         "a = 4 nS, b = 80.5 pA | a = b, b = a | parameters.b = a | depends on itself: a -> b -> a | 4",
         "144 ms | 0 ms | step = dw/dt = | divides by 0 | 9",
