@@ -19,6 +19,7 @@ public final class UnitNames {
   private static final Pattern LISTED = Pattern.compile("(?:silence|drive) (\\d{1,9}+(?:[,:]\\d{1,9}+)*+)(?=$|: | from | to )");
 
   private final AttributeTable neurons;
+  /** Empty for a neuron around an embedded recording. */
   private final List<String> ids;
 
   /** {@code neurons}: a row for each neuron. */
@@ -26,7 +27,7 @@ public final class UnitNames {
     this.neurons = neurons;
     boolean matched = neurons.has("id") && neurons.has(RecordedUnits.COLUMN);
     List<String> all = Arrays.stream(RecordedUnits.of(neurons).neurons())
-        .mapToObj(row -> neurons.textOr("id", row, matched ? "unrecorded" : String.valueOf(row + 1))).toList();
+        .mapToObj(row -> neurons.textOr("id", row, matched ? "" : String.valueOf(row + 1))).toList();
     ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
   }
 
@@ -38,7 +39,7 @@ public final class UnitNames {
   /** Such as {@code neuron 2 = unit 14}. {@code index}: from 0. */
   public String neuron(int index) {
     return "neuron " + RecordedUnits.numberOf(neurons, index)
-        + (index >= ids.size() ? "" : " = unit " + SafeText.printable(ids.get(index)));
+        + (index >= ids.size() || ids.get(index).isEmpty() ? "" : " = unit " + SafeText.printable(ids.get(index)));
   }
 
   /** Turns {@code silence 12,2} into {@code silence 12,2 (units 14, 2)}. Other perturbations stay as they are. */
@@ -56,8 +57,13 @@ public final class UnitNames {
       }
       chosen.addAll(ids.subList(ends[0] - 1, last));
     }
-    return "%s (%s %s)%s".formatted(
-        listed.group(), chosen.size() == 1 ? "unit" : "units", SafeText.list(chosen, MAX_NAMED, SafeText::printable),
-        text.substring(listed.end()));
+    return listed.group() + " (" + units(chosen) + ")" + text.substring(listed.end());
+  }
+
+  private static String units(List<String> chosen) {
+    List<String> recorded = chosen.stream().filter(id -> !id.isEmpty()).toList();
+    int others = chosen.size() - recorded.size();
+    String units = (recorded.size() == 1 ? "unit " : "units ") + SafeText.list(recorded, MAX_NAMED, SafeText::printable);
+    return recorded.isEmpty() ? "not recorded" : units + (others == 0 ? "" : " and " + others + " not recorded");
   }
 }

@@ -33,4 +33,13 @@ class UnitNamesTest {
     assertThat(names("1", "2").neuron(1)).isEqualTo("neuron 2");
     assertThat(names("1", "3").neuron(1)).isEqualTo("neuron 2 = unit 3");
   }
+
+  @Test
+  void shouldCountTheNeuronsAroundAnEmbeddedRecording() {
+    String[] ids = {"", "29", "", "4"};
+    UnitNames names = new UnitNames(AttributeTable.ofRows(4).with("id", ids).with("recorded_neuron", new String[] {"", "1", "", "2"}));
+    assertThat(names.perturbation("drive 1:4: 0.3")).isEqualTo("drive 1:4 (units 29, 4 and 2 not recorded): 0.3");
+    assertThat(names.perturbation("silence 1,3")).isEqualTo("silence 1,3 (not recorded)");
+    assertThat(names.neuron(0)).isEqualTo("neuron 1");
+  }
 }
