@@ -90,7 +90,7 @@ class RemoteClientIT {
   void shouldFetchWhatALocalTestGives() throws IOException {
     Path data = initialised("tested");
     assertThat(anna("test", data, "-n", 2, "-i", "1:4", "--no-plot", "--submit", "--wait").out())
-        .contains("\ncondition 1: 2 trials of the untrained network", "\nwrote tested/test.h5");
+        .contains("\ncondition 1: 2 trials of the network with initial weights", "\nwrote tested/test.h5");
     assertThat(anna("list").out()).containsPattern("completed +test .* tested");
     Path copy = laptop.resolve("copy");
     anna("fetch", "tested", "--to", copy);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static picocli.CommandLine.populateCommand;
 
 import io.entrain.files.Directories;
+import io.entrain.files.Json;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.job.sweep.SweepJob;
@@ -12,6 +13,7 @@ import io.entrain.network.SynapseTable;
 import io.entrain.request.InitRequest;
 import io.entrain.request.RewireRequest;
 import io.entrain.request.SweepRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.training.SmallExperiment;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -109,5 +111,12 @@ class RewireJobTest {
         .hasMessageContaining("has the changed weights of another network");
     InitJob.run(populateCommand(new InitRequest(), changed.toString()), CONTEXT);
     assertThat(Rewiring.isResult(changed)).isFalse();
+  }
+
+  @Test
+  void shouldNotCallItsResultUntrained() throws IOException {
+    Path changed = rewire(original(""), "--wiring", "1,2,0.5\n");
+    TestJob.Result tested = TestJob.run(TestRequest.of(changed, 1), CONTEXT);
+    assertThat(Json.of(tested.document()).toString() + tested.warnings()).contains("with initial weights").doesNotContain("untrained");
   }
 }

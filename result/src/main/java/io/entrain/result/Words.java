@@ -45,9 +45,9 @@ public final class Words {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
-  /** The network with the weights of a loop; 0 stands for the initial weights. */
+  /** The network with the weights of a loop; 0 stands for the initial weights, which another network may have learned. */
   public static String network(int loop) {
-    return loop == 0 ? "untrained network" : "network of loop " + loop;
+    return loop == 0 ? "network with initial weights" : "network of loop " + loop;
   }
 
   /** Leaves out the middle of a long name, because similar names often differ at their ends. */

@@ -239,7 +239,7 @@ public final class StoredResults {
   }
 
   private static String network(WeightsId weights) {
-    return weights.loop() == 0 ? "the untrained network" : "the network of loop " + weights.loop();
+    return weights.loop() == 0 ? "the network with initial weights" : "the network of loop " + weights.loop();
   }
 
   private Optional<Path> find(String name) {
