@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.config.CovarianceConfig;
+import io.entrain.config.EquationCellConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NumericsConfig;
 import io.entrain.config.RollingWindow;
@@ -53,13 +54,20 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
             (Integer.BYTES + 2 * real) * plastic + Math.round((Integer.BYTES + numbersOfInput * real) * plastic * unshared) + multipliers,
             (Integer.BYTES + Character.BYTES + real) * stationary,
             targets + (drawn ? real * neurons * TaskStimulus.DRAWN_ROWS : stimulus),
-            neurons * (8L * (RollingWindow.of(time).overlappingRows() + 6) + 32 * real),
+            neurons * (8L * (RollingWindow.of(time).overlappingRows() + 6) + 32 * real + ofEquations(config, real)),
             covariances + weights + multipliers);
     long synapseFiles = (Integer.BYTES + real) * (plastic + stationary);
     // Files also contain the weights as the network uses them, within their bounds.
     long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
     return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
+  }
+
+  /** What a neuron needs for the state and the parameters of its equations. The model keeps the parameters in double precision, too. */
+  private static long ofEquations(ExperimentConfig config, long real) {
+    return config.dynamics().cell() instanceof EquationCellConfig cell
+        ? real * cell.equations().states() + (real + Double.BYTES) * cell.parameters().size()
+        : 0;
   }
 
   /** Mistyped parameters must not make a size overflow, because it could then seem to fit. */
