@@ -21,6 +21,8 @@ Drive = Union[Tuple[Neurons, Any], np.ndarray, None]
 
 def array(name: str, given: Any) -> np.ndarray:
     """The numbers in an array, a sparse matrix, a DataFrame or nested lists."""
+    if not name.endswith("rates") and any(hasattr(type(given), each) for each in ("unit", "units", "dimensions")):
+        raise TypeError(f"{name}: takes numbers without a unit; divide currents by scale.current of the cell, and weights also by 1 ms")
     try:
         values = np.asarray(given.toarray() if hasattr(given, "tocoo") else given)
         if values.ndim > 0 and values.dtype.kind in "biufO":

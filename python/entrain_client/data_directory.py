@@ -451,11 +451,14 @@ class Experiment:
         return checkpoints.covariance(self.directory, manifest, neuron)
 
     def targets(self) -> np.ndarray:
-        """Target currents, (conditions, time, neurons), in units of the threshold; NaN for neurons that are not trained."""
+        """Target currents, (conditions, time, neurons); NaN for neurons that are not trained.
+
+        They are in units of the threshold, or of the ``scale.current`` of equations.
+        """
         return self._table("utarg")
 
     def stimulus(self) -> np.ndarray:
-        """External stimulus, (conditions, steps, neurons), in units of the threshold."""
+        """External stimulus, (conditions, steps, neurons), in the unit of :meth:`targets`."""
         return self._table("X_stim")
 
     def rates(self) -> np.ndarray:

@@ -29,10 +29,10 @@ class TestResults:
     """The content of ``test.h5``. Arguments and axes called ``neuron`` take the number of a tested neuron in the network.
 
     ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (conditions,
-    trials, time, M) and ``targets`` (conditions, time, M): synaptic currents in units of the threshold. ``rates_hz`` (conditions, time, M):
-    recorded rates, or rates predicted from the targets if ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (conditions,
-    N): correlation of the current of every neuron of the network with its target, in single trials and for the mean over trials;
-    NaN if the file does not have them.
+    trials, time, M) and ``targets`` (conditions, time, M): synaptic currents in units of the threshold, or of the
+    ``scale.current`` of equations. ``rates_hz`` (conditions, time, M): recorded rates, or rates predicted from the targets if
+    ``recorded`` is false. ``correlation_trial``, ``correlation_mean`` (conditions, N): correlation of the current of every neuron of the
+    network with its target, in single trials and for the mean over trials; NaN if the file does not have them.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording.

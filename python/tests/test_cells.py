@@ -51,6 +51,18 @@ class CellEquations(unittest.TestCase):
         assert own.intracellular and default.intracellular
         self.assertEqual(own.intracellular.potential_unit, "mV")
         np.testing.assert_allclose(own.intracellular.potential, -70 + 20 * default.intracellular.potential, atol=1e-4)
+        self.assertEqual((own.intracellular.current_unit, default.intracellular.current_unit), ("pA", ""))
+        self.assertGreater(np.abs(default.intracellular.plastic_current).max(), 0)
+        np.testing.assert_allclose(own.intracellular.current, 200 * default.intracellular.current, rtol=1e-6)
+        np.testing.assert_allclose(own.intracellular.plastic_current, 200 * default.intracellular.plastic_current, rtol=1e-6)
+        self.assertEqual(list(own.intracellular.to_pandas())[-3:], ["potential_mV", "current_pA", "plastic_current_pA"])
+
+    def test_should_refuse_an_array_whose_unit_would_be_dropped(self) -> None:
+        class Quantity(np.ndarray):
+            units = "pA"
+
+        with self.assertRaisesRegex(TypeError, "stimulus: takes numbers without a unit"):
+            entrain.open(self.folder / "network", cell_model=leaky(), **SMALL).init(stimulus=np.ones(N).view(Quantity))
 
     def test_should_take_an_array_with_a_value_for_each_neuron(self) -> None:
         conductances = np.where(np.arange(N) % 2 == 0, 0.001, 1.0)

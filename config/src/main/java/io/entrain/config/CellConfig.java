@@ -10,8 +10,18 @@ public sealed interface CellConfig permits LifConfig, GlifConfig, PluginCellConf
     return lif().refracMs();
   }
 
-  /** Unit of the membrane potential; empty if it is in units of the threshold. */
-  default String potentialUnit() {
-    return "";
+  /** What a potential of 1 in the network is in this cell. */
+  default Scale potentialScale() {
+    return Scale.NONE;
+  }
+
+  /** The same for a current. */
+  default Scale currentScale() {
+    return Scale.NONE;
+  }
+
+  /** A number and its unit, which is empty if it has none. */
+  record Scale(double value, String unit) {
+    static final Scale NONE = new Scale(1, "");
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
  * What a cell computes, as assignments that run in order. The first variables have the indices below. They are followed by the other state
  * variables, the parameters that differ between neurons, and intermediate results.
  *
- * <p>Before and after each list, {@link #POTENTIAL} is in units of {@code potentialScale}, so that the threshold is about 1 above rest, as
+ * <p>Before and after each list, {@link #POTENTIAL} is in units of the scale of the cell, so that the threshold is about 1 above rest, as
  * in all other cells.
  *
  * @param states number of state variables besides the potential
@@ -17,7 +17,7 @@ import java.util.List;
  * @param reset follows a spike
  */
 public record CellEquations(
-    int states, int variables, double potentialScale, Formula initialPotential, List<Assignment> begin, List<Assignment> step,
+    int states, int variables, Formula initialPotential, List<Assignment> begin, List<Assignment> step,
     List<Assignment> reset) {
   public static final int POTENTIAL = 0;
 

@@ -7,9 +7,8 @@ import java.util.List;
  *
  * @param parameters those that differ between neurons, in the order of their variables
  */
-public record EquationCellConfig(LifConfig lif, CellEquations equations, List<Varying> parameters, String potentialUnit)
-    implements
-    CellConfig {
+public record EquationCellConfig(
+    LifConfig lif, CellEquations equations, List<Varying> parameters, Scale potentialScale, Scale currentScale) implements CellConfig {
   /** What is shown and recorded as the value of {@code cell_model}. */
   public static final String NAME = "equations";
 

@@ -33,11 +33,6 @@ public interface FloatCells {
   /** Membrane potentials, in the layout of {@link FloatNeuronArrays}. Noise of the voltage is added to them between steps. */
   float[] potentials();
 
-  /** Membrane potential of neuron {@code i} of the range, in the unit of its model. {@link #potentials} are in units of the threshold. */
-  default double potential(int i) {
-    return potentials()[FloatNeuronArrays.BEGIN + i];
-  }
-
   static FloatCells of(NeuronConstants constants, NeuronRange range) {
     return switch (constants.cell()) {
       case LifModel lif -> new FloatLifCells(lif, constants, range, FloatLifKernel.create());

@@ -25,7 +25,6 @@ final class FloatEquationCells implements FloatCells {
   private static final float[] ZEROS = new float[CHUNK];
 
   private final NeuronRange range;
-  private final double potentialScale;
   private final int refractorySteps;
   private final FloatCurrentKernel currentKernel = FloatCurrentKernel.create();
   private final FloatEquationKernel kernel;
@@ -51,7 +50,6 @@ final class FloatEquationCells implements FloatCells {
   FloatEquationCells(EquationModel model, NeuronConstants constants, NeuronRange range) {
     this.range = range;
     CellEquations equations = model.equations();
-    potentialScale = equations.potentialScale();
     refractorySteps = constants.refractorySteps();
     kernel = new FloatEquationKernel(equations.variables(), Math.min(CHUNK, range.size()));
     beginProgram = kernel.translate(equations.begin());
@@ -155,10 +153,5 @@ final class FloatEquationCells implements FloatCells {
   @Override
   public float[] potentials() {
     return stored[POTENTIAL];
-  }
-
-  @Override
-  public double potential(int i) {
-    return stored[POTENTIAL][BEGIN + i] * potentialScale;
   }
 }

@@ -65,7 +65,7 @@ class EquationCellsTest {
         }
       }
     }
-    Arrays.setAll(values, cells::potential);
+    Arrays.setAll(values, i -> cells.potentials()[DoubleNeuronArrays.BEGIN + i]);
     return new Trial(spikes, values);
   }
 
@@ -85,7 +85,7 @@ class EquationCellsTest {
     assertThat(expected.spikes()).hasSizeGreaterThan(4 * NEURONS);
     assertThat(actual.spikes()).isEqualTo(expected.spikes());
     assertThat(actual.potentials())
-        .containsExactly(Arrays.stream(expected.potentials()).map(v -> rest + scale * v).toArray(), within(1e-9));
+        .containsExactly(Arrays.stream(expected.potentials()).map(v -> rest / scale + v).toArray(), within(1e-9 / scale));
   }
 
   @Test

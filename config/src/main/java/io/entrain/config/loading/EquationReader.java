@@ -112,9 +112,13 @@ final class EquationReader implements Expression.Scope {
     }
     Formula scale = potentialScale.formula();
     CellEquations equations = new CellEquations(
-        state.size(), variables, potentialScale.value(), initial.formula().with(DIVIDE, scale), scaled(begin, scale), scaled(step, scale),
+        state.size(), variables, initial.formula().with(DIVIDE, scale), scaled(begin, scale), scaled(step, scale),
         scaled(reset, scale));
-    return new EquationCellConfig(lif, equations, parameters.varying(), initial.dimension().unit());
+    return new EquationCellConfig(lif, equations, parameters.varying(), withUnit(potentialScale), withUnit(currentScale));
+  }
+
+  private static CellConfig.Scale withUnit(Term scale) {
+    return new CellConfig.Scale(scale.value(), scale.dimension().unit());
   }
 
   private Term initialPotential(ConfigValue value) throws ValueException {

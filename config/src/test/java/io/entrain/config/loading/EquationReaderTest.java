@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.typesafe.config.ConfigUtil;
+import io.entrain.config.CellConfig;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DataDirectory;
 import io.entrain.config.EquationCellConfig;
@@ -105,7 +106,8 @@ class EquationReaderTest {
         new NeuronValues.Dataset(directory.path().resolve("cells.h5"), "/C", 1000), new NeuronValues.Listed(List.of(1., 2., 3., 5.)),
         new NeuronValues.Listed(List.of(1000., 2000., 3000., 4000.)), new NeuronValues.ByPopulation(80, 0, 2),
         new NeuronValues.UniformRange(100, 200));
-    assertThat(cell.potentialUnit()).isEqualTo("mV");
+    assertThat(cell.potentialScale()).isEqualTo(new CellConfig.Scale(20, "mV"));
+    assertThat(cell.currentScale()).isEqualTo(new CellConfig.Scale(600, "pA"));
   }
 
   @Test

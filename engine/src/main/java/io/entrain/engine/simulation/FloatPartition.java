@@ -236,7 +236,7 @@ class FloatPartition implements Partition, RangeView {
   @Override
   public final void copyPotentials(double[] out) {
     for (int i = 0; i < range().size(); i++) {
-      out[i] = cells.potential(i);
+      out[i] = cells.potentials()[BEGIN + i];
     }
   }
 

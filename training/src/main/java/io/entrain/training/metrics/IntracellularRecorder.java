@@ -1,5 +1,6 @@
 package io.entrain.training.metrics;
 
+import io.entrain.config.CellConfig;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.SynapticCurrent;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Samples the membrane potentials and the synaptic currents of some neurons after the stimulus, and writes them to a file. A sample is
- * taken at the end of a step, before the neurons that fire are reset. Several trials may be recorded at the same time.
+ * taken at the end of a step, before the neurons that fire are reset. It is in the unit of the cell. Several trials may be recorded at the
+ * same time.
  */
 public final class IntracellularRecorder {
   public static final String NAME = "intracellular.h5";
@@ -104,19 +106,25 @@ public final class IntracellularRecorder {
       public void stepped(int step, RangeView view) {
         int row = (step - stimOff) / interval - 1;
         view.copyPotentials(state);
-        keep(state, samples[0][index], row);
+        keep(state, 0, index, row);
         view.copyCurrents(SynapticCurrent.TOTAL, state);
-        keep(state, samples[1][index], row);
+        keep(state, 1, index, row);
         view.copyCurrents(SynapticCurrent.PLASTIC, state);
-        keep(state, samples[2][index], row);
+        keep(state, 2, index, row);
       }
     };
   }
 
-  private void keep(double[] state, float[] ofTrial, int row) {
+  private void keep(double[] state, int quantity, int trial, int row) {
+    double scale = scale(quantity).value();
     for (int i = 0; i < neurons.length; i++) {
-      ofTrial[row * neurons.length + i] = (float) state[neurons[i]];
+      samples[quantity][trial][row * neurons.length + i] = (float) (state[neurons[i]] * scale);
     }
+  }
+
+  private CellConfig.Scale scale(int quantity) {
+    CellConfig cell = config.dynamics().cell();
+    return quantity == 0 ? cell.potentialScale() : cell.currentScale();
   }
 
   /** Writes the file into a folder, after all trials. */
@@ -129,10 +137,12 @@ public final class IntracellularRecorder {
     for (int quantity = 0; quantity < samples.length; quantity++) {
       float[][] ofTrials = samples[quantity];
       writer.blocks(QUANTITIES.get(quantity), ElementType.FLOAT32, new long[] {count, rows, neurons.length}, count, i -> ofTrials[i]);
+      if (!scale(quantity).unit().isEmpty()) {
+        writer.unit(QUANTITIES.get(quantity), scale(quantity).unit());
+      }
     }
-    String unit = config.dynamics().cell().potentialUnit();
     Directories.create(folder);
-    (unit.isEmpty() ? writer : writer.unit(QUANTITIES.getFirst(), unit)).write(folder.resolve(NAME));
+    writer.write(folder.resolve(NAME));
   }
 
   /** Deletes the file of earlier trials from a folder, so that it is not taken for that of the new ones. */
