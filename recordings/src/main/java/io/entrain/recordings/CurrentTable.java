@@ -1,12 +1,22 @@
 package io.entrain.recordings;
 
+import io.entrain.attributes.TableFiles;
+import io.entrain.attributes.TableReader;
+import io.entrain.attributes.TableReader.Row;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.hdf5.Shapes;
+import io.entrain.recordings.session.Meaning;
 import io.entrain.recordings.session.format.StoredTables;
+import io.entrain.recordings.session.rows.CsvRows;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Currents that a user gives to neurons over a period, such as a stimulus. The rows divide the period evenly, and a single column holds for
@@ -19,12 +29,48 @@ public record CurrentTable(String what, double[][][] values) {
   /** They are kept in memory, and sent to each node that simulates. */
   public static final int MAX_VALUES = 50_000_000;
 
+  /** The name of a column that numbers the rows, or that ends with an electrical unit. */
+  private static final Pattern NO_CURRENT = Pattern.compile("|(?i:index|unnamed.*)|.*[ _(\\[][pnu\u00B5m][AV][)\\]]?");
+
   /**
-   * Reads the only array of a file, whose axes are (neurons), (time, neurons) or (conditions, time, neurons).
+   * Reads a table with a row for each time, or the only array of a file, whose axes are (neurons), (time, neurons) or (conditions, time,
+   * neurons).
    *
    * @throws DataFileException if it has another shape, is too large, or has a value that is no finite number
    */
   public static CurrentTable read(Path path) {
+    return TableFiles.isTable(path) ? ofTable(path) : ofArray(path);
+  }
+
+  private static CurrentTable ofTable(Path path) {
+    try (TableReader table = TableReader.open(path, _ -> {})) {
+      for (String name : table.header()) {
+        if (NO_CURRENT.matcher(name).matches() || Meaning.BIN.fits(name) || Meaning.BIN_TIME.fits(name) || Meaning.SPIKE_TIME.fits(name)) {
+          throw new DataFileException(
+              path, "has the column " + SafeText.quoted(name),
+              "must have only currents without a unit, in a named column for each neuron; the rows divide the time evenly");
+        }
+      }
+      int columns = table.header().size();
+      List<double[]> rows = new ArrayList<>();
+      for (Optional<Row> next = table.next(); next.isPresent(); next = table.next()) {
+        Row row = next.get();
+        if (columns == 1 && row.line() != rows.size() + 2) { // such a line is an empty cell, and later rows would come too early
+          throw new DataFileException(path, "has an empty line before line " + row.line(), "must have a current in each line");
+        }
+        requireSize(path, "line " + row.line(), (rows.size() + 1.0) * columns);
+        rows.add(Vectors.of(columns, column -> CsvRows.number(path, row, column)));
+        requireFinite(path, rows.getLast(), rows.size() - 1);
+      }
+      if (rows.isEmpty()) {
+        throw new DataFileException(path, "has only a header", "must have a row of currents");
+      }
+      String shape = Shapes.describe(new long[] {rows.size(), columns});
+      return new CurrentTable(path + ": has the shape " + shape, new double[][][] {rows.toArray(double[][]::new)});
+    }
+  }
+
+  private static CurrentTable ofArray(Path path) {
     try (StoredTables file = StoredTables.open(path)) {
       List<String> names = file.names().stream().filter(name -> file.shape(name).length > 0).toList();
       if (names.size() != 1) {
@@ -36,10 +82,8 @@ public record CurrentTable(String what, double[][][] values) {
       double count = Arrays.stream(shape).asDoubleStream().reduce(1, (product, size) -> product * size);
       if (shape.length > 3 || count == 0) {
         throw new DataFileException(path, found, "must be (neurons), (time, neurons) or (conditions, time, neurons)");
-      } else if (count > MAX_VALUES) {
-        throw new DataFileException(
-            path, found, "must have at most " + MAX_VALUES + " values; give fewer rows, each of which lasts longer");
       }
+      requireSize(path, found, count);
       table.requirePlausible((long) count);
       int rows = shape.length < 2 ? 1 : (int) shape[shape.length - 2];
       int columns = (int) shape[shape.length - 1];
@@ -51,6 +95,12 @@ public record CurrentTable(String what, double[][][] values) {
         }
       }
       return new CurrentTable(path + ": " + found, values);
+    }
+  }
+
+  private static void requireSize(Path path, String found, double values) {
+    if (values > MAX_VALUES) {
+      throw new DataFileException(path, found, "must have at most " + MAX_VALUES + " values; give fewer rows, each of which lasts longer");
     }
   }
 

@@ -108,8 +108,8 @@ public final class PerturbRequest extends Submittable {
   @Option(
       names = "--drive-pattern",
       paramLabel = "FILE",
-      description = "Multiply the current of --drive by an array (NumPy, HDF5) with a column for each driven neuron, or one for all. Its "
-          + "rows divide the time from --from (default: the beginning of the learned window) to --to evenly.")
+      description = "Multiply the current of --drive by an array (NumPy, HDF5, CSV) with a column for each driven neuron, or one for "
+          + "all. Its rows divide the time from --from (default: the beginning of the learned window) to --to evenly.")
   public @Nullable Path drivePattern;
 
   @Section("Trials and controls")
