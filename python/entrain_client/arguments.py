@@ -10,11 +10,10 @@ import numpy as np
 
 from . import alignment, command, units
 from .command import EntrainError
+from .options import Time
 from .tables import read_column
 from .units import Neurons
 
-# Seconds, or a text with a unit such as "20ms".
-Time = Union[float, str]
 # Neurons and their current, which is a number or an array; or an array for all neurons.
 Drive = Union[Tuple[Neurons, Any], np.ndarray, None]
 

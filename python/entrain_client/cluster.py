@@ -5,23 +5,22 @@ import http.client
 import json
 import os
 import ssl
-import re
 import time
 import urllib.parse
 import uuid
 from pathlib import Path
-from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Union
 
 import numpy as np
 
 from . import arguments, command, http_download, http_upload, jobs, scan_request, transfer
-from .arguments import Drive, Time
+from .arguments import Drive
 from .command import EntrainError
 from .document import document_of
-from .given_tables import Array, Wiring, saved_perturbation, saved_sources
+from .given_tables import saved_perturbation, saved_sources
 from .http_connection import Connection, NoNodeAnswersError
 from .messages import folder_for_arguments
-from .options import CrossValidateOptions, EmbedOptions, FitOptions, PerturbOptions, SweepOptions, TestOptions
+from .options import CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
 from .signatures import Unpack, takes
 from .token_file import read_token
@@ -176,10 +175,8 @@ class Cluster:
     def submit_embed(
         self,
         directory: Union[str, Path],
-        rates: Array,
+        rates: FileOrData,
         *,
-        bin: Optional[Time] = None,  # noqa: A002
-        static_wiring: Wiring = None,
         trials: Optional[int] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
@@ -191,8 +188,7 @@ class Cluster:
 
         After a fetch, :func:`embed` with the same arguments returns the results at once.
         """
-        given = {**options, "rates": rates, "static_wiring": static_wiring, "bin": _seconds(bin), "ntrials": trials}
-        with folder_for_arguments() as folder, saved_sources(Path(folder), given) as passed:
+        with folder_for_arguments() as folder, saved_sources(Path(folder), dict(options, rates=rates, ntrials=trials)) as passed:
             return self._submit(directory, {"job": jobs.of("embed", passed)}, priority, nodes, send_as, key)
 
     @takes(SweepOptions)
@@ -246,10 +242,6 @@ class Cluster:
         silence: Neurons = None,
         drive: Drive = None,
         cut: Optional[str] = None,
-        during_s: Optional[Tuple[Time, Time]] = None,
-        shift: Union[str, Tuple[str, float], None] = None,
-        strength: Union[str, Tuple[str, float], None] = None,
-        mix: Union[str, Mapping[str, float], None] = None,
         priority: int = 0,
         nodes: Optional[int] = None,
         send_as: Optional[str] = None,
@@ -261,9 +253,8 @@ class Cluster:
         The arguments are those of :meth:`Experiment.perturb`. Neurons must be filter expressions unless this machine has the directory.
         ``perturbations``: a CSV file with several. ``recording``: the converted recording, if it has moved since the fit.
         """
-        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         network = scan_request.networks(Path(directory))[0][1]
-        with saved_perturbation({"ntrials": trials, **change, **options}, network) as given:
+        with saved_perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, network) as given:
             return self._submit(directory, {"job": jobs.of("perturb", given)}, priority, nodes, send_as, key)
 
     def submit_scan(self, directory: Union[str, Path], trials: Optional[int] = None, *, name: str = "scan", **options: Any) -> "Run":
@@ -316,15 +307,6 @@ class Cluster:
 
     def _get_part(self, path: str) -> bytes:
         return self._connection.send("GET", path, {}, None, _checked)
-
-
-def _seconds(given: Optional[Time]) -> Optional[float]:
-    """The control API takes times as numbers of seconds."""
-    if not isinstance(given, str):
-        return given
-    if found := re.fullmatch(r"(\d*\.?\d+) *(m?)s", given.strip()):
-        return float(found[1]) / (1000 if found[2] else 1)
-    raise EntrainError(f"bin = {given!r}: must be a number of seconds, or a text such as '20ms'")
 
 
 def _number(value: object) -> object:

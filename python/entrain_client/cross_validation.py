@@ -2,12 +2,12 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, List, Optional, Sequence, Union
 
 import numpy as np
 
 from . import alignment, arguments, command, scan_request, stored
-from .arguments import Drive, Time
+from .arguments import Drive
 from .command import EntrainError
 from .document import document_of
 from .given_tables import saved_perturbation
@@ -165,11 +165,6 @@ class CrossValidation:
         silence: Neurons = None,
         drive: Drive = None,
         cut: Optional[str] = None,
-        *,
-        during_s: Optional[Tuple[Time, Time]] = None,
-        shift: Union[str, Tuple[str, float], None] = None,
-        strength: Union[str, Tuple[str, float], None] = None,
-        mix: Union[str, Mapping[str, float], None] = None,
         **options: "Unpack[PerturbOptions]",
     ) -> FoldEffects:
         """Applies a perturbation to each fit, with the arguments of :meth:`Experiment.perturb`.
@@ -179,8 +174,7 @@ class CrossValidation:
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
         first = Path(self.scores.directory[0])
-        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
-        with saved_perturbation({"ntrials": trials, **change, **options}, first) as given:
+        with saved_perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, first) as given:
             (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         named = alignment.of(first).with_ids
         folds = [

@@ -8,19 +8,19 @@ import tempfile
 import weakref
 from collections import defaultdict
 from pathlib import Path
-from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
 from . import alignment, arguments, checkpoints, command, stored
-from .arguments import Drive, Time
+from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
-from .given_tables import Array, Wiring, saved_perturbation, saved_sources
+from .given_tables import saved_perturbation, saved_sources
 from .intracellular import Intracellular
 from .messages import folder_for_arguments
-from .options import AnalyseOptions, ExportOptions, InitOptions, PerturbOptions, TestOptions
+from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, PerturbOptions, TestOptions, Time, Wiring
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
@@ -79,23 +79,7 @@ class Experiment:
         return Record((name, parameter["value"]) for name, parameter in shown.items())
 
     @takes(InitOptions)
-    def init(
-        self,
-        rates: Array = None,
-        targets: Array = None,
-        *,
-        bin: Optional[Time] = None,  # noqa: A002
-        wiring: Wiring = None,
-        static_wiring: Wiring = None,
-        feedforward_rates: Array = None,
-        stimulus: Array = None,
-        neuron_map: Array = None,
-        sigma: Union[float, Array] = None,
-        excitatory: Neurons = None,
-        train_only: Neurons = None,
-        hold_out_neurons: Neurons = None,
-        **options: "Unpack[InitOptions]",
-    ) -> Record:
+    def init(self, rates: FileOrData = None, targets: FileOrData = None, **options: "Unpack[InitOptions]") -> Record:
         """Generates network, stimulus and targets. Returns the firing rates of the static network.
 
         ``rates``, ``targets``: recorded activity to learn, in Hz or as currents: files, or arrays with the shape (time, neurons) or
@@ -113,11 +97,7 @@ class Experiment:
 
         Arrays are saved in the data directory, so that :meth:`sweep` can use them.
         """
-        given = dict(
-            options, rates=rates, targets=targets, bin=arguments.time(bin), wiring=wiring, static_wiring=static_wiring,
-            feedforward_rates=feedforward_rates, stimulus=stimulus, neuron_map=neuron_map, sigma=sigma, excitatory=excitatory,
-            train_only=train_only, hold_out_neurons=hold_out_neurons)
-        with saved_sources(self._ready(), given) as passed:
+        with saved_sources(self._ready(), dict(options, rates=rates, targets=targets)) as passed:
             (report,) = command.run("init", self.directory, *command.options(passed))
         return report
 
@@ -264,11 +244,6 @@ class Experiment:
         silence: Neurons = None,
         drive: Drive = None,
         cut: Optional[str] = None,
-        *,
-        shift: Optional[Tuple[str, float]] = None,
-        strength: Optional[Tuple[str, float]] = None,
-        mix: Optional[Mapping[str, float]] = None,
-        during_s: Optional[Tuple[Time, Time]] = None,
         **options: "Unpack[PerturbOptions]",
     ) -> PerturbationResults:
         """Simulates trials with and without a perturbation, in pairs that differ in nothing else. Returns what it changes.
@@ -292,8 +267,7 @@ class Experiment:
         checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare` and :meth:`PerturbationResults.spikes`. Other options
         are those of ``entrain perturb``.
         """
-        change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
-        given: Dict[str, object] = {"ntrials": trials, "no_plot": True, **change, **options}
+        given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, "cut": cut, **options}
         with saved_perturbation(given, self._ready()) as passed:
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
         return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)

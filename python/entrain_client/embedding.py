@@ -4,11 +4,10 @@ import os
 from pathlib import Path
 from typing import Any, Optional, Union
 
-from . import alignment, arguments, command, given_tables
-from .arguments import Time
+from . import alignment, command, given_tables
 from .data_directory import Experiment
 from .document import Document
-from .options import EmbedOptions
+from .options import EmbedOptions, FileOrData
 from .record import Record
 from .recordings import Comparison, mean_rate_scores, read_comparison
 from .signatures import Unpack, takes
@@ -53,13 +52,7 @@ class EmbeddedNetwork(Experiment):
 
 @takes(EmbedOptions)
 def embed(
-    directory: Union[str, "os.PathLike[str]"],
-    rates: given_tables.Array,
-    *,
-    bin: Optional[Time] = None,  # noqa: A002
-    static_wiring: given_tables.Wiring = None,
-    trials: Optional[int] = None,
-    **options: "Unpack[EmbedOptions]",
+    directory: Union[str, "os.PathLike[str]"], rates: FileOrData, *, trials: Optional[int] = None, **options: "Unpack[EmbedOptions]"
 ) -> EmbeddedNetwork:
     """Trains some neurons of a balanced network to fire like recorded ones, and measures how their activity spreads to the others.
 
@@ -72,8 +65,7 @@ def embed(
     >>> network = entrain.embed("balanced", rates, bin="20ms", seed=1)
     >>> network.selectivity.to_pandas().groupby("population").selectivity.mean()
     """
-    given = {**options, "rates": rates, "static_wiring": static_wiring, "bin": arguments.time(bin), "ntrials": trials}
-    with given_tables.saved_sources(Path(directory), {**given, "embed": True}) as passed:
+    with given_tables.saved_sources(Path(directory), dict(options, rates=rates, ntrials=trials, embed=True)) as passed:
         files = command.texts("rates", passed.pop("rates"))
         (result,) = command.follow("embed", directory, *files, *command.options({**passed, "embed": None}, joined=True))
     return EmbeddedNetwork(directory, result)

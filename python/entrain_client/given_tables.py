@@ -4,7 +4,7 @@ import contextlib
 import numbers
 import os
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple, Union, cast
+from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple, cast
 
 import h5py
 import numpy as np
@@ -13,11 +13,6 @@ from . import alignment, arguments, command, sessions, units
 from .command import EntrainError
 from .messages import folder_for_arguments
 from .synapses import Synapses
-
-# Numbers: a file, several files, or an array. Anything that NumPy converts to an array will do, and so will a sparse matrix.
-Array = Union[str, "os.PathLike[str]", Sequence[Any], np.ndarray, None]
-# Synapses: a file, a dense or sparse matrix, a table, or those of a network. The types of SciPy and pandas count as Any.
-Wiring = Union[str, "os.PathLike[str]", np.ndarray, Mapping[str, Any], Synapses, Any]
 
 _OVER_TIME = ("rates", "targets", "feedforward_rates")
 _VECTORS = ("neuron_map", "sigma")
@@ -30,18 +25,18 @@ _MARK = "given_to_entrain"
 def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[Path] = None) -> Iterator[Dict[str, Any]]:
     """The options of a command that makes a network, with a file in the directory for each array, matrix or table among them.
 
-    ``network``: the one whose ids a table of synapses has, if that is not the network in the directory. If the command fails, the directory
-    keeps its files, and the message names the argument.
+    ``network``: the one whose ids the neurons and synapses have, if that is not the network in the directory. If the command fails, the
+    directory keeps its files, and the message names the argument.
     """
-    passed = dict(given)
+    passed, network = {**given, "bin": arguments.time(given.get("bin"))}, network or directory
     in_memory = [name for name in (*_OVER_TIME, "stimulus", *_VECTORS, *_WIRINGS) if not _is_option(name, given.get(name))]
     same_units = not given.get("embed") and given.get("neuron_map") is None
     for name in _NEURONS:
-        passed[name] = arguments.rows(name, given.get(name), given.get("rates") if same_units else None, directory)
+        passed[name] = arguments.rows(name, given.get(name), given.get("rates") if same_units else None, network)
     over_time = [name for name in _OVER_TIME if given.get(name) is not None]
     if over_time and over_time[0] in in_memory:
         passed["time_axis"] = "first"
-    contents = {name: _content(name, passed, network or directory) for name in in_memory}
+    contents = {name: _content(name, passed, network) for name in in_memory}
     files = {name: directory / f"given-{name}.h5" for name in contents}
     with contextlib.ExitStack() as saved:
         if contents and not directory.exists():

@@ -1,5 +1,6 @@
 """Jobs as the control API takes them."""
 
+import re
 from typing import Any, Dict, List, Mapping
 
 from . import command
@@ -28,7 +29,16 @@ def _converted(name: str, value: object, form: str) -> object:
         return [part for text in command.texts(name, value) for part in text.split(",")]
     if form == "array":
         return command.texts(name, value)
+    if name == "bin":
+        return _seconds(str(value))
     return bool(value) if form == "boolean" else value
+
+
+def _seconds(time: str) -> float:
+    """The control API takes times as numbers of seconds."""
+    if found := re.fullmatch(r"(\d*\.?\d+) *(m?)s", time.strip()):
+        return float(found[1]) / (1000 if found[2] else 1)
+    raise EntrainError(f"bin = {time!r}: must be a number of seconds, or a text such as '20ms'")
 
 
 def file_fields(job: Mapping[str, Any]) -> List[str]:

@@ -6,7 +6,12 @@ from typing import Any, Dict, Iterable, Mapping, Optional, Sequence, Tuple, Type
 File = Union[str, "os.PathLike[str]", None]
 Texts = Union[str, Sequence[str], None]
 Neurons = Union[str, Iterable[Any], None]
+# Seconds, or a text with a unit such as "20ms".
+Time = Union[float, str]
+# A file, several files, a table, or an array. Anything that NumPy converts to an array will do.
 FileOrData = Union[File, Iterable[Any]]
+# The same, a sparse matrix, or the synapses of a network.
+Wiring = Any
 
 
 class AnalyseOptions(TypedDict, total=False):
@@ -99,11 +104,13 @@ class CrossValidateOptions(TypedDict, total=False):
 
 
 class EmbedOptions(TypedDict, total=False):
+    bin: Optional[Time]
     fold: Optional[int]
     seed: Optional[int]
     set: Union[Mapping[str, object], Texts]
     nloops: Optional[int]
     format: Optional[str]
+    static_wiring: Wiring
     connect: Optional[str]
     dataset: Optional[str]
     time_axis: Optional[str]
@@ -133,13 +140,23 @@ class FitOptions(TypedDict, total=False):
 class InitOptions(TypedDict, total=False):
     set: Union[Mapping[str, object], Texts]
     inputs: Optional[str]
+    bin: Optional[Time]
+    feedforward_rates: FileOrData
+    stimulus: FileOrData
     dataset: Optional[str]
     time_axis: Optional[str]
     rows: Optional[str]
+    neuron_map: FileOrData
     fold: Optional[int]
+    train_only: Neurons
+    hold_out_neurons: Neurons
+    sigma: Union[float, FileOrData]
     keep_external_input: Optional[bool]
     tasks: Optional[int]
     stimulus_limit: Optional[int]
+    wiring: Wiring
+    static_wiring: Wiring
+    excitatory: Neurons
     connect: Optional[str]
     itasks: Optional[str]
     embed: Optional[bool]
@@ -147,6 +164,9 @@ class InitOptions(TypedDict, total=False):
 
 
 class PerturbOptions(TypedDict, total=False):
+    shift: Union[str, Tuple[str, float], None]
+    strength: Union[str, Tuple[str, float], None]
+    mix: Union[str, Mapping[str, float], None]
     recording: File
     restore: Union[int, str, None]
     drive_pattern: FileOrData
@@ -156,10 +176,11 @@ class PerturbOptions(TypedDict, total=False):
     spikes: Optional[str]
     spikes_format: Optional[str]
     record: Neurons
-    record_every: Union[float, str, None]
+    record_every: Optional[Time]
     save_in: File
     no_plot: Optional[bool]
     format: Optional[str]
+    during_s: Optional[Tuple[Time, Time]]
     threads: Optional[int]
     gpu: Optional[int]
 
@@ -180,7 +201,7 @@ class TestOptions(TypedDict, total=False):
     spikes: Optional[str]
     spikes_format: Optional[str]
     record: Neurons
-    record_every: Union[float, str, None]
+    record_every: Optional[Time]
     save_in: File
     no_plot: Optional[bool]
     format: Optional[str]

@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.request.PerturbRequest;
 import io.entrain.request.Request;
 import io.entrain.request.RequestOption;
 import io.entrain.request.Submittable;
@@ -33,7 +34,12 @@ class GeneratedInterfacesTest {
       File = Union[str, "os.PathLike[str]", None]
       Texts = Union[str, Sequence[str], None]
       Neurons = Union[str, Iterable[Any], None]
+      # Seconds, or a text with a unit such as "20ms".
+      Time = Union[float, str]
+      # A file, several files, a table, or an array. Anything that NumPy converts to an array will do.
       FileOrData = Union[File, Iterable[Any]]
+      # The same, a sparse matrix, or the synapses of a network.
+      Wiring = Any
       """;
 
   private static void assertCurrent(Path file, String expected) throws IOException {
@@ -85,6 +91,9 @@ class GeneratedInterfacesTest {
         lines.add(option.name() + ": " + pythonType(option));
       }
     }
+    if (request instanceof PerturbRequest) {
+      lines.add("during_s: Optional[Tuple[Time, Time]]");
+    }
     CommandSpec command = EntrainCommand.line(Map.of(), new String[] {request.command()}).getSubcommands().get(request.command())
         .getCommandSpec();
     Stream.of("threads", "gpu").filter(each -> command.findOption("--" + each) != null)
@@ -93,18 +102,27 @@ class GeneratedInterfacesTest {
   }
 
   private static String pythonType(RequestOption option) {
+    return switch (option.name()) {
+      case "restore" -> "Union[int, str, None]";
+      case "excitatory", "train_only", "hold_out_neurons", "record" -> "Neurons";
+      case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map" -> "FileOrData";
+      case "sigma" -> "Union[float, FileOrData]";
+      case "wiring", "static_wiring" -> "Wiring";
+      case "bin", "record_every" -> "Optional[Time]";
+      case "shift", "strength" -> "Union[str, Tuple[str, float], None]";
+      case "mix" -> "Union[str, Mapping[str, float], None]";
+      default -> typeOfKind(option);
+    };
+  }
+
+  private static String typeOfKind(RequestOption option) {
     return switch (option.kind()) {
       case "boolean" -> "Optional[bool]";
       case "integer" -> "Optional[int]";
       case "number" -> option.isTime() ? "Optional[str]" : "Optional[float]";
       case "array" -> option.name().equals("set") ? "Union[Mapping[str, object], Texts]" : "Texts";
-      case "file" -> Set.of("drive_pattern", "perturbations").contains(option.name()) ? "FileOrData" : "File";
-      default -> switch (option.name()) {
-        case "restore" -> "Union[int, str, None]";
-        case "excitatory", "record" -> "Neurons";
-        case "record_every" -> "Union[float, str, None]";
-        default -> "Optional[str]";
-      };
+      case "file" -> "File";
+      default -> "Optional[str]";
     };
   }
 
