@@ -20,7 +20,7 @@ from .document import document_of
 from .given_tables import saved_perturbation, saved_sources
 from .http_connection import Connection, NoNodeAnswersError
 from .messages import folder_for_arguments
-from .options import CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, PerturbOptions, SweepOptions, TestOptions
+from .options import CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, InitOptions, PerturbOptions, SweepOptions, TestOptions
 from .record import Record
 from .signatures import Unpack, takes
 from .token_file import read_token
@@ -120,7 +120,7 @@ class Cluster:
         """Only a submission that may have something to send uses the ``entrain`` command, if there is one."""
         job = settings.get("job", {})
         paths = [str(directory), *(job[field] for field in jobs.file_fields(job)), *job.get("rates", ())]
-        if send_as is not None or any(os.path.exists(path) for path in paths):
+        if send_as is not None or job.get("sources") or any(os.path.exists(path) for path in paths):
             if transfer.has_engine():
                 given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
                 return Run(self, self._transfer("submit", directory, *command.options(given, joined=True))["id"])
@@ -131,6 +131,30 @@ class Cluster:
     def _transfer(self, *words: object) -> Record:
         connection = self._connection
         return transfer.run(transfer.Access(connection.addresses, connection.token, self._ca, connection.insecure), *words)
+
+    @takes(InitOptions)
+    def submit_init(
+        self,
+        directory: Union[str, Path],
+        rates: FileOrData = None,
+        targets: FileOrData = None,
+        *,
+        priority: int = 0,
+        nodes: Optional[int] = None,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+        **options: "Unpack[InitOptions]",
+    ) -> "Run":
+        """Lets the cluster do what :meth:`Experiment.init` does, and returns the run. Files and arrays are sent by the ``entrain`` command.
+
+        ``priority``, ``nodes``, ``send_as`` and ``key`` are those of :meth:`submit`.
+        """
+        command.ready()
+        given = dict(options, rates=rates, targets=targets)
+        with folder_for_arguments() as folder, saved_sources(Path(folder), given, Path(directory)) as passed:
+            job = jobs.of("init", {name: passed.pop(name, None) for name in ("set", "inputs", "bin")})
+            job["sources"] = command.options(passed, joined=True)
+            return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
     @takes(FitOptions)
     def submit_fit(
@@ -313,7 +337,7 @@ def _number(value: object) -> object:
     """Converts the numbers of NumPy, such as the seeds of ``np.arange``."""
     if isinstance(value, np.generic):
         return value.item()
-    raise TypeError(f"{value!r}: cannot be sent to a cluster")
+    raise TypeError(f"{value!r}: cannot be sent to a cluster as a setting; submit_init takes the arrays of a new network")
 
 
 def _record(response: http.client.HTTPResponse) -> Record:

@@ -179,14 +179,13 @@ class OptionsTest(unittest.TestCase):
                     self.compare(kind, case, f"{kind}{number}")
 
     def compare(self, kind: str, case: Case, name: str) -> None:
-        ways: List[Callable[[str, Case, Path], Optional[Path]]] = [self.here, self.submitted, self.in_python, self.submitted_in_python]
+        ways: List[Callable[[str, Case, Path], Path]] = [self.here, self.submitted, self.in_python, self.submitted_in_python]
         outcomes = []
         for way in ways:
             directory = Path(f"{name}-{way.__name__}")
             if case.start:
                 shutil.copytree(case.start, directory)
-            if done := way(kind, case, directory):
-                outcomes.append((way.__name__, results(done)))
+            outcomes.append((way.__name__, results(way(kind, case, directory))))
         (_, expected), *others = outcomes
         before = results(Path(case.start)) if case.start else {}
         self.assertGreater(len(expected.keys() - before.keys()), 0)
@@ -228,11 +227,8 @@ class OptionsTest(unittest.TestCase):
             getattr(network, kind)(**given)
         return directory
 
-    def submitted_in_python(self, kind: str, case: Case, directory: Path) -> Optional[Path]:
-        """Python submits an initialisation only as a part of a training."""
+    def submitted_in_python(self, kind: str, case: Case, directory: Path) -> Path:
         given = self.keywords(kind, case)
-        if kind == "init":
-            return None
         if kind in ("fit", "cross-validate"):
             submit: Any = self.cluster.submit_fit if kind == "fit" else self.cluster.submit_cross_validation
             job = submit(directory, "session.h5", **given)
