@@ -1,8 +1,9 @@
 package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Dimension;
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.perturbation.PerturbationChoice.Change;
@@ -28,8 +29,8 @@ public sealed interface InputChange extends Change {
       Pair pair = Pair.of("--shift", text, "an event and how much later it comes, such as 'go: 300ms' or 'go: -200ms'");
       PerturbationTimes.requireUnit("--shift " + pair.name() + ":", pair.value(), MIN_BARE_MS);
       try {
-        Quantity time = Expression.evaluate(pair.value(), _ -> null);
-        if (time.halfPowers() == Quantity.TIME || time.halfPowers() == Quantity.NUMBER) {
+        Term time = Expression.evaluate(pair.value(), _ -> null);
+        if (time.dimension().equals(Dimension.TIME) || time.dimension().equals(Dimension.NUMBER)) {
           return new Shift(pair.name(), time.value());
         }
       } catch (ValueException _) {

@@ -3,8 +3,9 @@ package io.entrain.perturbation;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.entrain.config.ConfigException;
+import io.entrain.config.expression.Dimension;
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.recordings.RecordedTrials;
@@ -205,8 +206,8 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
    */
   static double timeMs(String option, String text, Optional<RecordedTrials> trials) {
     try {
-      Quantity time = Expression.evaluate(text, name -> event(option, name, trials));
-      if ((time.halfPowers() == Quantity.TIME || time.halfPowers() == Quantity.NUMBER) && Double.isFinite(time.value())) {
+      Term time = Expression.evaluate(text, name -> event(option, name, trials));
+      if ((time.dimension().equals(Dimension.TIME) || time.dimension().equals(Dimension.NUMBER)) && Double.isFinite(time.value())) {
         return time.value();
       }
     } catch (ValueException _) {
@@ -220,7 +221,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
     throw new ConfigException(option + " " + text + ": must be a time after the end of the stimulus, such as 500 ms or 0.5 s" + events);
   }
 
-  private static @Nullable Quantity event(String option, String name, Optional<RecordedTrials> trials) {
+  private static @Nullable Term event(String option, String name, Optional<RecordedTrials> trials) {
     double[] times = trials.flatMap(known -> known.timesMs(name)).orElse(null);
     if (times == null) {
       return null;
@@ -235,7 +236,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
                   + "event, or such as 500ms",
               option, name, earliest, latest));
     }
-    return new Quantity((earliest + latest) / 2, Quantity.TIME);
+    return Term.constant((earliest + latest) / 2, Dimension.TIME);
   }
 
   /** Reads what {@link #toString} writes. {@code name}: name of the files; may be empty. */

@@ -1,46 +1,40 @@
 package io.entrain.config.catalog;
 
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Dimension;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 
 /** Types of parameters. A charge (current times time) has the dimension of a time, because currents are in units of the threshold. */
 public enum ParameterKind {
-  TIME(Quantity.TIME, "ms"),
-  CHARGE(Quantity.TIME, "ms"),
-  RATE(Quantity.RATE, "1/ms"),
-  FREQUENCY(Quantity.RATE, "Hz"),
-  DIFFUSION(Quantity.DIFFUSION, "1/sqrt(ms)"),
-  NUMBER(Quantity.NUMBER, ""),
-  INTEGER(Quantity.NUMBER, ""),
-  TIME_PER_NEURON(Quantity.TIME, "ms"),
-  RATE_PER_NEURON(Quantity.RATE, "1/ms"),
-  NUMBER_PER_NEURON(Quantity.NUMBER, ""),
-  TIME_PER_CURRENT(Quantity.TIME, "ms"),
-  NUMBER_PER_CURRENT(Quantity.NUMBER, ""),
-  BOOLEAN(Quantity.NUMBER, ""),
-  CHOICE(Quantity.NUMBER, ""),
-  CHOICE_OR_PLUGIN(Quantity.NUMBER, ""),
-  SEED(Quantity.NUMBER, "");
+  TIME(Dimension.TIME),
+  CHARGE(Dimension.TIME),
+  RATE(Dimension.RATE),
+  FREQUENCY(Dimension.RATE),
+  DIFFUSION(Dimension.DIFFUSION),
+  NUMBER(Dimension.NUMBER),
+  INTEGER(Dimension.NUMBER),
+  TIME_PER_NEURON(Dimension.TIME),
+  RATE_PER_NEURON(Dimension.RATE),
+  NUMBER_PER_NEURON(Dimension.NUMBER),
+  TIME_PER_CURRENT(Dimension.TIME),
+  NUMBER_PER_CURRENT(Dimension.NUMBER),
+  BOOLEAN(Dimension.NUMBER),
+  CHOICE(Dimension.NUMBER),
+  CHOICE_OR_PLUGIN(Dimension.NUMBER),
+  SEED(Dimension.NUMBER);
 
   private static final double HZ_PER_KHZ = 1000;
 
-  private final int halfPowers;
-  private final String unit;
+  private final Dimension dimension;
 
-  ParameterKind(int halfPowers, String unit) {
-    this.halfPowers = halfPowers;
-    this.unit = unit;
-  }
-
-  /** Dimension, as in {@link Quantity#halfPowers()}. */
-  int halfPowers() {
-    return halfPowers;
+  ParameterKind(Dimension dimension) {
+    this.dimension = dimension;
   }
 
   /** Unit of the displayed value, and of numbers that are written without unit. */
   public String unit() {
-    return unit;
+    return this == FREQUENCY ? "Hz" : dimension.unit();
   }
 
   /** Whether the value is a single number. */
@@ -60,8 +54,8 @@ public enum ParameterKind {
   }
 
   /** A quantity from a number in {@link #unit()}. */
-  public Quantity quantity(double number) {
-    return new Quantity(this == FREQUENCY ? number / HZ_PER_KHZ : number, halfPowers);
+  public Term quantity(double number) {
+    return Term.constant(this == FREQUENCY ? number / HZ_PER_KHZ : number, dimension);
   }
 
   /**
@@ -71,18 +65,18 @@ public enum ParameterKind {
    * @param quantity the evaluated value
    * @throws ValueException if the dimension is wrong
    */
-  public Quantity quantity(String text, Quantity quantity) throws ValueException {
-    if (quantity.halfPowers() == halfPowers) {
+  public Term quantity(String text, Term quantity) throws ValueException {
+    if (quantity.dimension().equals(dimension)) {
       return quantity;
     }
-    if (quantity.halfPowers() != Quantity.NUMBER || !ValueText.isNumber(text)) {
-      throw new ValueException("must be %s, not %s".formatted(Quantity.dimensionName(halfPowers), quantity.dimension()));
+    if (!quantity.dimension().equals(Dimension.NUMBER) || !ValueText.isNumber(text)) {
+      throw new ValueException("must be %s, not %s".formatted(dimension, quantity.dimension()));
     }
     return quantity(quantity.value());
   }
 
   /** Value of a quantity in {@link #unit()}. */
-  public double number(Quantity quantity) {
+  public double number(Term quantity) {
     return this == FREQUENCY ? quantity.value() * HZ_PER_KHZ : quantity.value();
   }
 }

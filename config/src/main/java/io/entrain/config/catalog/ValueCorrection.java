@@ -1,7 +1,7 @@
 package io.entrain.config.catalog;
 
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import java.util.List;
 import java.util.Locale;
@@ -122,8 +122,8 @@ public record ValueCorrection(String reason, String value) {
   }
 
   /** An arbitrary value with the dimension of the parameter; null if it has no numeric value. */
-  private static @Nullable Quantity ofDimension(String name) {
+  private static @Nullable Term ofDimension(String name) {
     ParameterSpec spec = ParameterCatalog.get(name);
-    return spec != null && (spec.kind().numeric() || spec.kind().canBeList()) ? new Quantity(1, spec.kind().halfPowers()) : null;
+    return spec != null && (spec.kind().numeric() || spec.kind().canBeList()) ? spec.kind().quantity(1) : null;
   }
 }

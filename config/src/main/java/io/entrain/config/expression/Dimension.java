@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A physical dimension: twice the powers of ms, mV and pA. Only the equations of cells have the last two. */
+/**
+ * A physical dimension: twice the powers of ms, mV and pA. Only the equations of cells have the last two. Elsewhere, potentials and
+ * currents are in units of the threshold, so they are plain numbers, and charges are times.
+ */
 public record Dimension(int time, int potential, int current) {
-  public static final Dimension NUMBER = ofTime(Quantity.NUMBER);
-  public static final Dimension TIME = ofTime(Quantity.TIME);
-  static final Dimension RATE = ofTime(Quantity.RATE);
+  public static final Dimension NUMBER = ofTime(0);
+  public static final Dimension TIME = ofTime(2);
+  public static final Dimension RATE = ofTime(-2);
+  public static final Dimension DIFFUSION = ofTime(-1);
   static final Dimension POTENTIAL = new Dimension(0, 2, 0);
   static final Dimension CURRENT = new Dimension(0, 0, 2);
   static final Dimension CONDUCTANCE = CURRENT.over(POTENTIAL);
@@ -21,7 +25,7 @@ public record Dimension(int time, int potential, int current) {
       new Named(NUMBER, "a plain number", ""),
       new Named(TIME, "a time (such as 1 ms)", "ms"),
       new Named(RATE, "a rate (such as 1/ms or 1 Hz)", "1/ms"),
-      new Named(ofTime(Quantity.DIFFUSION), "a quantity in 1/sqrt(ms)", "1/sqrt(ms)"),
+      new Named(DIFFUSION, "a quantity in 1/sqrt(ms)", "1/sqrt(ms)"),
       new Named(POTENTIAL, "a potential (such as 1 mV)", "mV"),
       new Named(CURRENT, "a current (such as 1 pA)", "pA"),
       new Named(CONDUCTANCE, "a conductance (such as 1 nS)", "nS"),

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Expression {
   /** Looks up the names in an expression. */
+  @FunctionalInterface
   public interface Scope {
     /** What {@code name} stands for; null if there is no such name. */
     @Nullable
@@ -21,20 +22,6 @@ public final class Expression {
     /** Suggests a similar name, as the end of an error message; may be empty. */
     default String hint(String name) {
       return "";
-    }
-  }
-
-  /** Looks up parameters. */
-  @FunctionalInterface
-  public interface Names extends Scope {
-    /** Value of the parameter {@code name}; null if there is no such parameter. */
-    @Nullable
-    Quantity value(String name) throws ValueException;
-
-    @Override
-    default @Nullable Term term(String name) throws ValueException {
-      Quantity value = value(name);
-      return value == null ? null : Term.of(value);
     }
   }
 
@@ -51,9 +38,8 @@ public final class Expression {
     this.units = units;
   }
 
-  public static Quantity evaluate(String text, Names names) throws ValueException {
-    Term term = new Expression(new ExpressionScanner(text), names, Units.OF_TIME).rest();
-    return new Quantity(term.value(), term.dimension().time());
+  public static Term evaluate(String text, Scope scope) throws ValueException {
+    return new Expression(new ExpressionScanner(text), scope, Units.OF_TIME).rest();
   }
 
   /** Parses an expression of a cell model, which can have variables and electrical units. */

@@ -5,10 +5,6 @@ import io.entrain.config.Operation;
 
 /** A formula with its dimension. */
 public record Term(Formula formula, Dimension dimension) {
-  public static Term of(Quantity quantity) {
-    return constant(quantity.value(), Dimension.ofTime(quantity.halfPowers()));
-  }
-
   public static Term constant(double value, Dimension dimension) {
     return new Term(new Formula.Constant(value), dimension);
   }

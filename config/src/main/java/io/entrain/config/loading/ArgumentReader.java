@@ -7,7 +7,7 @@ import io.entrain.config.catalog.ArgumentCatalog;
 import io.entrain.config.catalog.ParameterKind;
 import io.entrain.config.catalog.ParameterSpec;
 import io.entrain.config.catalog.SimilarNames;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.parsing.Problems;
@@ -85,8 +85,8 @@ final class ArgumentReader {
   /** Evaluates an expression. Text that is no expression, and does not look like one, stays a string. */
   private Argument numberOrText(String key, ConfigValue value) throws ValueException {
     try {
-      Quantity quantity = evaluator.argument(key, value);
-      return new Argument(quantity.value(), Quantity.unit(quantity.halfPowers()));
+      Term quantity = evaluator.argument(key, value);
+      return new Argument(quantity.value(), quantity.dimension().unit());
     } catch (ValueException e) {
       String text = ValueText.of(value);
       if (e.isConsequence() || ARITHMETIC.matcher(text).matches()) {

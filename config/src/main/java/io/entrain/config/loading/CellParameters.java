@@ -10,7 +10,6 @@ import io.entrain.config.NeuronValues;
 import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.expression.Dimension;
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
 import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
@@ -146,8 +145,7 @@ final class CellParameters implements Expression.Scope {
   @Override
   public @Nullable Term term(String name) throws ValueException {
     if (!written.containsKey(name) || name.equals(waiting.getLast())) {
-      Quantity ofNetwork = evaluator.usedBy(KEY + "." + waiting.getLast(), name);
-      return ofNetwork == null ? null : Term.of(ofNetwork);
+      return evaluator.usedBy(KEY + "." + waiting.getLast(), name);
     }
     Term term = terms.get(name);
     if (term == null) {

@@ -8,7 +8,7 @@ import io.entrain.config.catalog.ParameterSpec;
 import io.entrain.config.catalog.SimilarNames;
 import io.entrain.config.catalog.ValueCorrection;
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.parsing.Problems;
@@ -26,10 +26,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates parameters on first use, so that they can refer to each other in any order. */
-final class Evaluator implements Expression.Names {
+final class Evaluator implements Expression.Scope {
   private final Problems problems;
   private final Provenance provenance;
-  private final Map<String, Quantity> values = new HashMap<>();
+  private final Map<String, Term> values = new HashMap<>();
   private final Set<String> invalid = new HashSet<>();
   private final Deque<String> evaluating = new ArrayDeque<>();
 
@@ -66,7 +66,7 @@ final class Evaluator implements Expression.Names {
 
   /** Value of a parameter that is a single number, in the unit of its kind. If it is invalid, records the problem and returns NaN. */
   double number(String key) {
-    Quantity quantity = quantity(key);
+    Term quantity = quantity(key);
     return quantity == null ? Double.NaN : ParameterCatalog.require(key).kind().number(quantity);
   }
 
@@ -76,14 +76,14 @@ final class Evaluator implements Expression.Names {
   }
 
   /** Evaluates an argument of a generator, whose value may have any dimension. {@code key}: its full name. */
-  Quantity argument(String key, ConfigValue value) throws ValueException {
+  Term argument(String key, ConfigValue value) throws ValueException {
     return evaluateFor(key, () -> Expression.evaluate(ValueText.of(value), this));
   }
 
   /** The value of the parameter {@code name}, which the argument {@code key} uses; null if there is no such parameter. */
   @Nullable
-  Quantity usedBy(String key, String name) throws ValueException {
-    return ParameterCatalog.get(name) == null ? null : evaluateFor(key, () -> Objects.requireNonNull(value(name)));
+  Term usedBy(String key, String name) throws ValueException {
+    return ParameterCatalog.get(name) == null ? null : evaluateFor(key, () -> Objects.requireNonNull(term(name)));
   }
 
   /** Evaluates a value of the parameter or argument {@code key} as a number in the unit of {@code kind}. */
@@ -92,7 +92,7 @@ final class Evaluator implements Expression.Names {
   }
 
   @Override
-  public @Nullable Quantity value(String name) throws ValueException {
+  public @Nullable Term term(String name) throws ValueException {
     ParameterSpec spec = ParameterCatalog.get(name);
     if (spec == null) {
       return null;
@@ -105,7 +105,7 @@ final class Evaluator implements Expression.Names {
     if (evaluating.contains(name)) {
       throw cycle(name);
     }
-    Quantity quantity = quantity(name);
+    Term quantity = quantity(name);
     if (quantity == null) {
       throw ValueException.consequence();
     }
@@ -140,7 +140,7 @@ final class Evaluator implements Expression.Names {
   }
 
   /** Value of a parameter; null if it is invalid. */
-  private @Nullable Quantity quantity(String key) {
+  private @Nullable Term quantity(String key) {
     if (!values.containsKey(key) && !invalid.contains(key)) {
       try {
         ParameterKind kind = ParameterCatalog.require(key).kind();
@@ -152,12 +152,12 @@ final class Evaluator implements Expression.Names {
     return values.get(key);
   }
 
-  private Quantity inUnitsOf(ParameterKind kind, ConfigValue value) throws ValueException {
+  private Term inUnitsOf(ParameterKind kind, ConfigValue value) throws ValueException {
     if (!ValueText.isSingle(value)) {
       throw new ValueException("must be a single number");
     }
     String text = ValueText.of(value);
-    Quantity quantity = kind.quantity(text, Expression.evaluate(text, this));
+    Term quantity = kind.quantity(text, Expression.evaluate(text, this));
     if (kind != ParameterKind.CHARGE && !Double.isFinite(quantity.value())) {
       throw new ValueException("must be finite, but is " + ValueText.plain(quantity.value()));
     }
@@ -173,11 +173,11 @@ final class Evaluator implements Expression.Names {
 
   @FunctionalInterface
   private interface Evaluation {
-    Quantity run() throws ValueException;
+    Term run() throws ValueException;
   }
 
   /** Runs an evaluation for {@code key}, which is on the stack meanwhile, so that cycles are found. */
-  private Quantity evaluateFor(String key, Evaluation evaluation) throws ValueException {
+  private Term evaluateFor(String key, Evaluation evaluation) throws ValueException {
     evaluating.addLast(key);
     try {
       return evaluation.run();

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExpressionTest {
-  private static final Map<String, Quantity> NAMES =
-      Map.of("K", Quantity.number(205), "tau", new Quantity(10, Quantity.TIME), "L", Quantity.number(29));
+  private static final Map<String, Term> NAMES = Map.of(
+      "K", Term.constant(205, Dimension.NUMBER), "tau", Term.constant(10, Dimension.TIME), "L", Term.constant(29, Dimension.NUMBER));
 
   @ParameterizedTest
   @CsvSource(
@@ -54,9 +54,9 @@ class ExpressionTest {
         "((((1)))) | 1 | 0",
       })
   void shouldEvaluateWithUnits(String text, double value, int halfPowers) throws ValueException {
-    Quantity quantity = Expression.evaluate(text, NAMES::get);
+    Term quantity = Expression.evaluate(text, NAMES::get);
     assertThat(quantity.value()).isCloseTo(value, within(1e-12));
-    assertThat(quantity.halfPowers()).isEqualTo(halfPowers);
+    assertThat(quantity.dimension()).isEqualTo(Dimension.ofTime(halfPowers));
   }
 
   @Test
@@ -143,6 +143,7 @@ class ExpressionTest {
   @ParameterizedTest
   @CsvSource({"'', 0.002, 0", "ms, 0.002, 2", "1/ms, 0.002, -2", "Hz, 0.000002, -2", "1/sqrt(ms), 0.002, -1"})
   void shouldReadValuesAsTheyAreShown(String unit, double value, int halfPowers) throws ValueException {
-    assertThat(Expression.evaluate(ValueText.withUnit("0.002", unit), NAMES::get)).isEqualTo(new Quantity(value, halfPowers));
+    assertThat(Expression.evaluate(ValueText.withUnit("0.002", unit), NAMES::get))
+        .isEqualTo(Term.constant(value, Dimension.ofTime(halfPowers)));
   }
 }

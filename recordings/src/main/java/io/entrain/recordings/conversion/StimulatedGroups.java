@@ -3,8 +3,9 @@ package io.entrain.recordings.conversion;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.config.UnknownColumnException;
+import io.entrain.config.expression.Dimension;
 import io.entrain.config.expression.Expression;
-import io.entrain.config.expression.Quantity;
+import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.Stimulation;
@@ -105,10 +106,12 @@ final class StimulatedGroups {
 
   private double timeMs(int trial, String place, String text) {
     try {
-      Quantity time = Expression.evaluate(
+      Term time = Expression.evaluate(
           text,
-          name -> trials.table().has(name) ? new Quantity(1000 * (trials.event(name)[trial] - times.zeroS()[trial]), Quantity.TIME) : null);
-      if (time.halfPowers() == Quantity.TIME) {
+          name -> trials.table().has(name)
+              ? Term.constant(1000 * (trials.event(name)[trial] - times.zeroS()[trial]), Dimension.TIME)
+              : null);
+      if (time.dimension().equals(Dimension.TIME)) {
         return time.value();
       }
     } catch (ValueException _) {
