@@ -24,8 +24,7 @@ public final class AttributeTable implements Condition.Columns {
   private static final Pattern MISSING = Pattern.compile("|nan|#?n/?a|<na>|null|none|-", Pattern.CASE_INSENSITIVE);
 
   /** A choice of rows by their numbers from 1, perhaps with the number of all rows, such as {@code rows 1:16,20 of 200}. */
-  private static final Pattern ROWS =
-      Pattern.compile("rows (\\d{1,9}+(?::\\d{1,9}+)?+(?:,\\d{1,9}+(?::\\d{1,9}+)?+)*+)(?: of (\\d{1,9}))?");
+  private static final Pattern ROWS = Pattern.compile("rows (" + RowList.FORM + ")(?: of (\\d{1,9}))?");
 
   private final int rows;
   private final Map<String, String[]> columns;
@@ -257,13 +256,8 @@ public final class AttributeTable implements Condition.Columns {
       throw new ConfigException("%s: chooses among %s rows: must choose among %d".formatted(option, total, rows));
     }
     boolean[] chosen = new boolean[rows];
-    for (String range : list.split(",", -1)) {
-      int[] ends = Arrays.stream(range.split(":", -1)).mapToInt(Integer::parseInt).toArray();
-      int last = ends[ends.length - 1];
-      if (ends[0] < 1 || last < ends[0] || last > rows) {
-        throw new ConfigException("%s: has the rows %s, counted from 1: must be 1 to %d".formatted(option, range, rows));
-      }
-      Arrays.fill(chosen, ends[0] - 1, last, true);
+    for (int row : RowList.parse(list, rows, range -> option + ": has the rows " + range + ", counted from 1: must be 1 to " + rows)) {
+      chosen[row] = true;
     }
     return chosen;
   }

@@ -1,6 +1,7 @@
 package io.entrain.training.experiment;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.RowList;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.Condition;
@@ -14,7 +15,6 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The neurons of a network, for conditions. Columns are those of {@code neurons.csv} and, unless it has them itself, {@value #NUMBER} (from
@@ -26,7 +26,7 @@ public final class ChoosableNeurons {
   private static final String EXCITATORY = "excitatory";
   private static final String FEED_FORWARD = "feedforward";
 
-  private static final Pattern LIST = Pattern.compile("\\d{1,9}(:\\d{1,9})?(,\\d{1,9}(:\\d{1,9})?)*");
+  private static final Pattern LIST = Pattern.compile(RowList.FORM);
 
   private static final int MAX_LISTED = 12;
 
@@ -85,7 +85,7 @@ public final class ChoosableNeurons {
       boolean[] share = NeuronAttributes.share(option, condition, units.allNeurons());
       IntStream.range(0, share.length).filter(neuron -> share[neuron]).forEach(chosen::set);
     } else if (LIST.matcher(condition.strip()).matches()) {
-      Stream.of(condition.strip().split(",")).forEach(part -> add(part.split(":"), chosen, option + " " + condition));
+      IntStream.of(inOrder(option, condition)).forEach(chosen::set);
     } else {
       boolean[] matches = table.matching(option, condition);
       int end = names(condition, FEED_FORWARD) ? matches.length : units.allNeurons();
@@ -100,22 +100,15 @@ public final class ChoosableNeurons {
 
   /** The same neurons in the order of their list; ascending if the condition is no list. */
   public int[] inOrder(String option, String condition) {
-    Stream<String> parts = Stream.of(LIST.matcher(condition.strip()).matches() ? condition.strip().split(",") : new String[] {condition});
-    return parts.flatMapToInt(part -> matching(option, part).stream()).distinct().toArray();
+    int all = units.allNeurons();
+    return LIST.matcher(condition.strip()).matches()
+        ? RowList.parse(condition.strip(), all, _ -> option + " " + condition + ": neurons must be 1 to " + all)
+        : matching(option, condition).stream().toArray();
   }
 
   /** Whether a condition is a percentage of the neurons. */
   public static boolean isShare(String condition) {
     return condition.strip().endsWith("%");
-  }
-
-  private void add(String[] ends, BitSet chosen, String text) {
-    int first = Integer.parseInt(ends[0]);
-    int last = Integer.parseInt(ends[ends.length - 1]);
-    if (first < 1 || last < first || last > units.allNeurons()) {
-      throw new ConfigException(text + ": neurons must be 1 to " + units.allNeurons());
-    }
-    chosen.set(first - 1, last);
   }
 
   int feedForward() {

@@ -1,10 +1,11 @@
 package io.entrain.training.experiment;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.RowList;
+import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -16,7 +17,7 @@ public final class UnitNames {
   private static final int MAX_NAMED = 8;
 
   /** A perturbation of a list of neurons, such as {@code silence 1,4:6} or {@code drive 2: 0.3}. */
-  private static final Pattern LISTED = Pattern.compile("(?:silence|drive) (\\d{1,9}+(?:[,:]\\d{1,9}+)*+)(?=$|: | from | to )");
+  private static final Pattern LISTED = Pattern.compile("(?:silence|drive) (" + RowList.FORM + ")(?=$|: | from | to )");
 
   private final AttributeTable neurons;
   /** Empty for a neuron around an embedded recording. */
@@ -48,21 +49,17 @@ public final class UnitNames {
     if (!listed.lookingAt()) {
       return text;
     }
-    List<String> chosen = new ArrayList<>();
-    for (String range : listed.group(1).split(",", -1)) {
-      int[] ends = Arrays.stream(range.split(":", -1)).mapToInt(Integer::parseInt).toArray();
-      int last = ends[ends.length - 1];
-      if (ends.length > 2 || ends[0] < 1 || last < ends[0] || last > ids.size()) {
-        return text;
-      }
-      chosen.addAll(ids.subList(ends[0] - 1, last));
+    try {
+      int[] rows = RowList.parse(listed.group(1), ids.size(), range -> range);
+      return listed.group() + " (" + units(rows) + ")" + text.substring(listed.end());
+    } catch (ConfigException _) {
+      return text; // some of these neurons have no ids
     }
-    return listed.group() + " (" + units(chosen) + ")" + text.substring(listed.end());
   }
 
-  private static String units(List<String> chosen) {
-    List<String> recorded = chosen.stream().filter(id -> !id.isEmpty()).toList();
-    int others = chosen.size() - recorded.size();
+  private String units(int[] rows) {
+    List<String> recorded = IntStream.of(rows).mapToObj(ids::get).filter(id -> !id.isEmpty()).toList();
+    int others = rows.length - recorded.size();
     String units = (recorded.size() == 1 ? "unit " : "units ") + SafeText.list(recorded, MAX_NAMED, SafeText::printable);
     return recorded.isEmpty() ? "not recorded" : units + (others == 0 ? "" : " and " + others + " not recorded");
   }
