@@ -41,6 +41,11 @@ public record VarianceShare(
       return Double.isFinite(value) && !(error >= MOST_ERROR);
     }
 
+    /** Whether it stands out from the noise, by two standard errors. */
+    public boolean standsOut() {
+      return value > 2 * error;
+    }
+
     /** The ratio of two sums, and its standard error over their terms. */
     public static Share of(double[] parts, double[] wholes) {
       double whole = Vectors.sum(wholes);
@@ -109,9 +114,9 @@ public record VarianceShare(
     return hasSignal() && baseline().value() > 0 && explained.value() + error < MIN_OF_BASELINE * baseline().value();
   }
 
-  /** Whether the responses stand out from the noise, by two standard errors. */
+  /** Whether the responses stand out from the noise. */
   public boolean hasSignal() {
-    return explainable.value() > 2 * explainable.error();
+    return explainable.standsOut();
   }
 
   /**

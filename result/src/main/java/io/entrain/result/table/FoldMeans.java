@@ -36,6 +36,10 @@ public final class FoldMeans {
       return table.has(column) ? table.number(column, index) / 100 : Double.NaN;
     }
 
+    Share signal() {
+      return new Share(share(EXPLAINABLE), share(EXPLAINABLE + "_error"));
+    }
+
     /** The numerator of a score, as a share of the total variance. A table need not have a column for it. */
     double part(String score) {
       return table.has(score + "_of_total") ? share(score + "_of_total") : share(score) * share(EXPLAINABLE);
@@ -105,8 +109,8 @@ public final class FoldMeans {
 
   /** Whether both have the same folds with the same explainable variance, as scores of the same trials and times do. */
   public boolean hasSameTrials(FoldMeans other) {
-    List<Row> own = folds().stream().map(List::getFirst).toList();
-    List<Row> others = other.folds().stream().map(List::getFirst).toList();
+    List<Row> own = firstSeeds();
+    List<Row> others = other.firstSeeds();
     return own.size() == others.size() && IntStream.range(0, own.size()).allMatch(
         i -> own.get(i).fold == others.get(i).fold
             && Math.abs(own.get(i).share(EXPLAINABLE) - others.get(i).share(EXPLAINABLE)) < ROUNDING);
@@ -119,8 +123,8 @@ public final class FoldMeans {
 
   /** This score beside another one of the same trials, in each fold. */
   public List<Pair> pairs(FoldMeans other) {
-    return folds().stream().map(List::getFirst).map(row -> {
-      double signal = row.share(EXPLAINABLE) > 2 * row.share(EXPLAINABLE + "_error") ? row.share(EXPLAINABLE) : Double.NaN;
+    return firstSeeds().stream().map(row -> {
+      double signal = row.signal().standsOut() ? row.signal().value() : Double.NaN;
       double own = explainedPart(row.fold) / signal;
       double others = other.explainedPart(row.fold) / signal;
       return new Pair(row.fold, own, others, own - others);
@@ -137,13 +141,17 @@ public final class FoldMeans {
         .collect(Collectors.groupingBy(Row::fold, TreeMap::new, Collectors.toList())).values();
   }
 
+  /** A row for each fold. Its seeds have the same explainable variance. */
+  private List<Row> firstSeeds() {
+    return folds().stream().map(List::getFirst).toList();
+  }
+
   /** Unknown if the responses of all folds together do not stand out from the noise. */
   private Estimate pooled(ToDoubleFunction<Row> part) {
     Collection<List<Row>> folds = folds();
-    List<Estimate> signals = folds.stream().map(List::getFirst)
-        .map(row -> new Estimate(row.share(EXPLAINABLE), row.share(EXPLAINABLE + "_error"))).toList();
+    List<Estimate> signals = firstSeeds().stream().map(Row::signal).map(each -> new Estimate(each.value(), each.error())).toList();
     Estimate signal = Estimate.average(signals);
-    if (!(signal.mean() > 2 * signal.error())) {
+    if (!new Share(signal.mean(), signal.error()).standsOut()) {
       return Estimate.UNKNOWN;
     }
     double[] parts = folds.stream().mapToDouble(seeds -> Vectors.mean(seeds, part)).toArray();
