@@ -343,9 +343,8 @@ class Experiment:
         populations. Its attribute ``warnings`` is a list. Other options are those of ``entrain analyse``.
         """
         (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
-        names = ("neurons", "weights", "similarity", "eigenvalues", "currents", *result.get("tables", ()))
         aligned = alignment.of(self.directory)
-        tables = {name: aligned.labelled(read_table(self.directory / f"analysis-{name}.csv")) for name in names}
+        tables = {name.removeprefix("analysis-"): aligned.labelled(read_table(self.directory / f"{name}.csv")) for name in result.tables}
         return Tables(tables, warnings=result.warnings)
 
     @takes(ExportOptions)

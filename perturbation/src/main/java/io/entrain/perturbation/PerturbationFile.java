@@ -23,13 +23,9 @@ public final class PerturbationFile {
    * Reads the table.
    *
    * @param trials the trials that the network has learned, whose events times may name; empty if nothing is known of them
+   * @param complete adds to each change what the table cannot hold
    * @throws ConfigException if a row is not a perturbation; the message begins with its number
    */
-  public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials) {
-    return read(file, trials, UnaryOperator.identity());
-  }
-
-  /** As the other method. {@code complete}: adds to each change what the table cannot hold. */
   public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, UnaryOperator<Change> complete) {
     AttributeTable table = AttributeCsv.read(file);
     // A time may have a decimal comma, but 9,10 are two neurons.

@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,7 +111,7 @@ class PerturbationChoiceTest {
     Path file = Files.writeString(
         folder.resolve("several.csv"),
         "name,silence,drive,cut,from,to\nhalf,50%,,,-400 ms,-0.3 s\n,,neuron < 9: 0.5,,,\n,,,from.neuron == 1,,\n");
-    assertThat(PerturbationFile.read(file, TRIALS)).containsExactly(
+    assertThat(PerturbationFile.read(file, TRIALS, identity())).containsExactly(
         new PerturbationChoice("half", new Change.Silence("50%"), 100.0, 200.0),
         new PerturbationChoice("", new Change.Drive("neuron < 9", 0.5), null, null),
         new PerturbationChoice("", new Change.Cut("from.neuron == 1"), null, null));
@@ -119,17 +120,17 @@ class PerturbationChoiceTest {
   @Test
   void shouldNotTakeTwoNeuronsForADecimalNumber() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence;from\n9,10;0,0\n");
-    assertThat(PerturbationFile.read(file, Optional.empty()))
+    assertThat(PerturbationFile.read(file, Optional.empty(), identity()))
         .containsExactly(new PerturbationChoice("", new Change.Silence("9,10"), 0.0, null));
   }
 
   @Test
   void shouldAcceptOtherColumnsOnlyIfTheyCannotBeTheTimes() throws IOException {
     Path misnamed = Files.writeString(folder.resolve("misnamed.csv"), "silence,start,to\n50%,100ms,200ms\n");
-    assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS))
+    assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS, identity()))
         .hasMessageContaining("the column start is not read");
     for (String text : List.of("silence,from,to,comment\n50%,,,all\n", ",Silence\n0,50%\n")) {
-      assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS))
+      assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS, identity()))
           .containsExactly(new PerturbationChoice("", new Change.Silence("50%"), null, null));
     }
   }
@@ -137,7 +138,7 @@ class PerturbationChoiceTest {
   @Test
   void shouldNameTheRowThatIsWrong() throws IOException {
     Path file = Files.writeString(folder.resolve("several.csv"), "silence,cut\n50%,\n10%,from.neuron == 1\n");
-    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS)).isInstanceOf(ConfigException.class)
+    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, identity())).isInstanceOf(ConfigException.class)
         .hasMessageEndingWith(
             "several.csv, perturbation 2: must have a value in exactly one of the columns "
                 + "silence, drive, cut, shift, strength, mix");

@@ -15,7 +15,7 @@ public sealed interface Attachment {
   }
 
   /** {@code name}: that of the file, without the extension. */
-  static Attachment table(String name, Supplier<CsvTable> table) {
+  static OfTable table(String name, Supplier<CsvTable> table) {
     return new OfTable(name, table);
   }
 

@@ -7,6 +7,7 @@ import io.entrain.engine.linalg.Quantiles;
 import io.entrain.job.AnalyseJob;
 import io.entrain.job.JobEvent;
 import io.entrain.job.Warning;
+import io.entrain.result.Attachment;
 import io.entrain.result.Document;
 import io.entrain.result.table.AnalysisTables;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class AnalyseOutput extends JobConsole {
     fields.put("correlation_excitatory", analysis.fromExcitatory().correlation());
     fields.put("correlation_inhibitory", analysis.fromInhibitory().correlation());
     fields.put("largest_eigenvalue", analysis.largestEigenvalue());
-    fields.put("tables", AnalysisTables.ofPopulations(analysis));
+    fields.put("tables", AnalysisTables.of(analysis).stream().map(Attachment.OfTable::name).toList());
     fields.put(
         "warning",
         Warning.first(network.warnings(), Warning.Kind.UNDETERMINED_WEIGHTS).map(Warning::message).map(Screen::withFlags).orElse(null));

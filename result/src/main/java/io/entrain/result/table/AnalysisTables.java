@@ -14,14 +14,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The results of an analysis as CSV files. */
 public final class AnalysisTables {
   private AnalysisTables() {}
 
-  public static List<Attachment> of(NetworkAnalysis analysis) {
-    List<Attachment> tables = new ArrayList<>();
+  public static List<Attachment.OfTable> of(NetworkAnalysis analysis) {
+    List<Attachment.OfTable> tables = new ArrayList<>();
     tables.add(Attachment.table("analysis-neurons", () -> neurons(analysis.neurons())));
     tables.add(Attachment.table("analysis-weights", () -> weights(analysis)));
     tables.add(Attachment.table("analysis-similarity", () -> similarity(analysis)));
@@ -34,12 +33,6 @@ public final class AnalysisTables {
       tables.add(Attachment.table("analysis-selectivity", () -> selectivity(analysis.selectivity())));
     }
     return tables;
-  }
-
-  /** The names of the tables that only some networks have, without their prefix. */
-  public static List<String> ofPopulations(NetworkAnalysis analysis) {
-    return Stream.of("components", "selectivity")
-        .filter(name -> !(name.equals("components") ? analysis.components() : analysis.selectivity()).isEmpty()).toList();
   }
 
   /** {@code names}: one for each network. */
