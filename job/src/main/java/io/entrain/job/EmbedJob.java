@@ -147,10 +147,9 @@ public final class EmbedJob {
 
   private Optional<String> difference(Stored stored, String sources) {
     ExperimentConfig wanted = ConfigLoader.inspect(directory, initialisation.settings()).experiment();
-    Double binS = request.binS;
     if (!stored.sources.equals(sources)) {
       return Optional.of("has other rates, another fold or other synapses");
-    } else if (binS != null && Math.abs(1000 * binS - wanted.time().learnEveryMs()) > 1e-6) {
+    } else if (initialisation.hasOtherBin(wanted)) {
       return Optional.of("has another `bin`");
     }
     String digest = ExperimentDirectory.open(directory).loaded().experiment().digest();

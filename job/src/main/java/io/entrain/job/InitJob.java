@@ -139,10 +139,11 @@ public final class InitJob {
     boolean knowsTimes = bin != null || recording.isPresent() && (!hasFile || request.sources.neuronMap == null);
     if (!hasNetwork && (knowsTimes || request.sources.embed)) {
       refuseBin(!knowsTimes && !own.sets("learn_every"), "is needed to embed these rates: give the time between two of their rows");
-      return withParameters(() -> request.sources.embed ? balancedParameters(own) : parameters(), "for the recording");
-    } else if (bin != null && !own.sets("learn_every") && Math.abs(1000 * bin - own.after("").experiment().time().learnEveryMs()) > 1e-6) {
-      return withParameters(() -> timesOf(givenRates(1000 * bin)), "with the times of the rates");
-    } else if (NewParameterFile.writeIfMissing(directory, ConfigTemplate.DEFAULTS::text, _ -> true)) {
+      return withParameters(request.sources.embed ? balancedParameters(own) : parameters(), "for the recording");
+    } else if (bin != null && !own.sets("learn_every") && request.hasOtherBin(own.after("").experiment())) {
+      return withParameters(timesOf(givenRates(1000 * bin)), "with the times of the rates");
+    } else if (!hasFile) {
+      NewParameterFile.write(directory, ConfigTemplate.DEFAULTS.text());
       String hint = rates.isPresent() ? "; `bin` chooses them for the rates" : "";
       reporter.report(new ParametersCreated(parameters, "with default parameters" + hint, List.of()));
     }
@@ -150,15 +151,17 @@ public final class InitJob {
   }
 
   /** Puts the chosen parameters before those of the user, if there are any. A refused embedding leaves no new file. */
-  private Result withParameters(Supplier<String> chosen, String description) {
+  private Result withParameters(String chosen, String description) {
     Path file = request.directory.resolve(ConfigLoader.FILE_NAME);
     Supplier<Result> work = () -> {
       reporter.report(new ParametersCreated(file, description, List.of()));
       return initialiseWithParameters();
     };
-    return !request.sources.embed && NewParameterFile.writeIfMissing(request.directory, chosen, _ -> true)
-        ? work.get()
-        : NewParameterFile.prefixing(request.directory, chosen.get(), work);
+    if (request.sources.embed || Files.exists(file)) {
+      return NewParameterFile.prefixing(request.directory, chosen, work);
+    }
+    NewParameterFile.write(request.directory, chosen);
+    return work.get();
   }
 
   private Result initialiseWithParameters() {
@@ -169,7 +172,7 @@ public final class InitJob {
     double learnEveryMs = loaded.experiment().time().learnEveryMs();
     if (bin != null) {
       refuseBin(
-          Math.abs(1000 * bin - learnEveryMs) > 1e-6,
+          request.hasOtherBin(loaded.experiment()),
           "is %s ms, but learn_every is %s ms; delete %s to have its parameters chosen for the rates"
               .formatted(AttributeTable.cell(1000 * bin), AttributeTable.cell(learnEveryMs), parameters));
     }
@@ -235,7 +238,7 @@ public final class InitJob {
     Path file = request.directory.resolve(ProvenanceFile.ESTIMATED_RATES);
     reporter.outputs().reading(request.sources.files()).require(request.directory, ResultFiles.ESTIMATION);
     SharedInitialisation.requireNoCheckpoints(request.directory, config);
-    EstimatedRates estimated = reporter.during("estimating the recorded rates", known::rates);
+    EstimatedRates estimated = estimatedRates(known);
     if (!EstimatedRatesFile.write(file, estimated, recording.orElseThrow(), AlignmentCheck.NONE)) {
       return initialise(request.directory, chosen, provenance, reporter);
     }
@@ -256,13 +259,17 @@ public final class InitJob {
 
   private String parameters() {
     if (estimates.isPresent()) {
-      EstimatedRates estimated = reporter.during("estimating the recorded rates", estimates.get()::rates);
+      EstimatedRates estimated = estimatedRates(estimates.get());
       return couplings.map(recorded -> {
         NetworkRequest network = new NetworkRequest(estimated, Optional.empty(), recorded.excitatoryCount(), null, WITHOUT_REGRESSION);
         return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory)).getFirst();
       }).orElseGet(() -> parametersWithoutCouplings(estimated));
     }
     return parametersWithoutCouplings(givenRates(1000 * Objects.requireNonNull(request.binS)));
+  }
+
+  private EstimatedRates estimatedRates(Estimates known) {
+    return reporter.during("estimating the recorded rates", known::rates);
   }
 
   private GivenRates givenRates(double rowMs) {
@@ -276,7 +283,7 @@ public final class InitJob {
 
   private String balancedParameters(BaseParameters own) {
     Double bin = request.binS;
-    RatesToLearn learned = estimates.<RatesToLearn>map(known -> reporter.during("estimating the recorded rates", known::rates)).orElseGet(
+    RatesToLearn learned = estimates.<RatesToLearn>map(this::estimatedRates).orElseGet(
         () -> givenRates(
             1000 * (bin != null
                 ? bin

@@ -22,28 +22,23 @@ import java.util.stream.Stream;
 public final class NewParameterFile {
   private NewParameterFile() {}
 
-  /** As {@link #writeIfMissing(Path, Supplier, Predicate)}, with the text of a template. */
-  public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
-    return writeIfMissing(directory, template::text, _ -> false);
-  }
-
   /**
    * Writes the file unless it exists, and returns whether it was written. Creates the directory and its parents.
    *
-   * @param text asked for only if the file is missing
-   * @param expected the files that the directory may have
    * @throws ConfigException if the directory has other content
    */
-  static boolean writeIfMissing(Path directory, Supplier<String> text, Predicate<Path> expected) {
-    Path file = directory.resolve(ConfigLoader.FILE_NAME);
-    if (Files.exists(file)) {
+  public static boolean writeIfMissing(Path directory, ConfigTemplate template) {
+    if (Files.exists(directory.resolve(ConfigLoader.FILE_NAME))) {
       return false;
     }
-    requireEmpty(directory, expected);
-    String content = text.get();
-    Directories.create(directory);
-    AtomicFile.writeText(file, content);
+    requireEmpty(directory, _ -> false);
+    write(directory, template.text());
     return true;
+  }
+
+  static void write(Path directory, String text) {
+    Directories.create(directory);
+    AtomicFile.writeText(directory.resolve(ConfigLoader.FILE_NAME), text);
   }
 
   /**
@@ -58,8 +53,7 @@ public final class NewParameterFile {
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
-    Directories.create(directory);
-    AtomicFile.writeText(file, text + own.map(lines -> "\n# The following settings take the place of those above.\n" + lines).orElse(""));
+    write(directory, text + own.map(lines -> "\n# The following settings take the place of those above.\n" + lines).orElse(""));
     try {
       return work.get();
     } catch (ConfigException e) {

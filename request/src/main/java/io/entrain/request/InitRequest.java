@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.GivenSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,11 @@ public final class InitRequest extends Submittable {
   /** The parameters besides those in {@code entrain.conf}. */
   public GivenSettings settings() {
     return new GivenSettings("--set", set);
+  }
+
+  /** Whether the rows of the rates are said to be another time apart than those of this network. */
+  public boolean hasOtherBin(ExperimentConfig config) {
+    return binS != null && Math.abs(1000 * binS - config.time().learnEveryMs()) > 1e-6;
   }
 
   static final class ToFlags extends StdConverter<InitSources, List<String>> {
