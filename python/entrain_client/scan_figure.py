@@ -71,17 +71,14 @@ def draw(table: Record, x: str, series: Sequence[str], groups: Sequence[str], ev
     return figure
 
 
-def _means_over_folds(positions: np.ndarray, values: np.ndarray, folds: np.ndarray) -> "tuple[np.ndarray, np.ndarray, np.ndarray]":
+def _means_over_folds(positions: np.ndarray, values: np.ndarray, folds: np.ndarray) -> np.ndarray:
     """Each position, with the mean and its standard error. The seeds of a fold are no independent samples, so they are averaged first."""
-    distinct = np.unique(positions)
-    means, errors = np.empty(len(distinct)), np.full(len(distinct), np.nan)
-    for index, position in enumerate(distinct):
+    points = []
+    for position in np.unique(positions):
         here = positions == position
-        of_folds = [values[here & (folds == fold)].mean() for fold in np.unique(folds[here])]
-        means[index] = np.mean(of_folds)
-        if len(of_folds) > 1:
-            errors[index] = np.std(of_folds, ddof=1) / np.sqrt(len(of_folds))
-    return distinct, means, errors
+        means = [values[here & (folds == fold)].mean() for fold in np.unique(folds[here])]
+        points.append((position, np.mean(means), np.std(means, ddof=1) / np.sqrt(len(means)) if len(means) > 1 else np.nan))
+    return np.reshape(points, (-1, 3)).T
 
 
 def _panels(count: int, ax: Any) -> "tuple[Figure, np.ndarray]":
