@@ -1,8 +1,6 @@
 package io.entrain.cluster.protocol;
 
 import akka.actor.typed.ActorRef;
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.run.operation.OperationKind;
 import java.util.List;
@@ -14,19 +12,6 @@ public final class ControlProtocol {
   private ControlProtocol() {}
 
   /** A request. Each is answered by one {@link Reply}. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-  @JsonSubTypes({
-    @JsonSubTypes.Type(Submit.class),
-    @JsonSubTypes.Type(ListRuns.class),
-    @JsonSubTypes.Type(GetRun.class),
-    @JsonSubTypes.Type(Prioritise.class),
-    @JsonSubTypes.Type(Operate.class),
-    @JsonSubTypes.Type(GetOperation.class),
-    @JsonSubTypes.Type(GetEvents.class),
-    @JsonSubTypes.Type(ListNodes.class),
-    @JsonSubTypes.Type(RemoveDirectory.class),
-    @JsonSubTypes.Type(Drain.class)
-  })
   public sealed interface Request extends WireMessage {
     ActorRef<Reply> replyTo();
   }
@@ -109,18 +94,6 @@ public final class ControlProtocol {
   }
 
   /** A reply. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-  @JsonSubTypes({
-    @JsonSubTypes.Type(Submitted.class),
-    @JsonSubTypes.Type(Runs.class),
-    @JsonSubTypes.Type(Run.class),
-    @JsonSubTypes.Type(OperationIs.class),
-    @JsonSubTypes.Type(Events.class),
-    @JsonSubTypes.Type(Nodes.class),
-    @JsonSubTypes.Type(Draining.class),
-    @JsonSubTypes.Type(Removed.class),
-    @JsonSubTypes.Type(Refused.class)
-  })
   public sealed interface Reply extends WireMessage {}
 
   /** {@code created}: true if this request created the run, false if an earlier one with the same key did. */

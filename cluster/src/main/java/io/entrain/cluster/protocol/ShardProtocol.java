@@ -1,8 +1,6 @@
 package io.entrain.cluster.protocol;
 
 import akka.actor.typed.ActorRef;
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.store.SharedDirectoryProbe;
 import io.entrain.training.PlannedLoop;
@@ -18,15 +16,6 @@ public final class ShardProtocol {
   private ShardProtocol() {}
 
   /** Messages to the manager of a node. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-  @JsonSubTypes({
-    @JsonSubTypes.Type(OpenShards.class),
-    @JsonSubTypes.Type(StartJob.class),
-    @JsonSubTypes.Type(Describe.class),
-    @JsonSubTypes.Type(Probe.class),
-    @JsonSubTypes.Type(AwaitIdle.class),
-    @JsonSubTypes.Type(Leave.class)
-  })
   public sealed interface Order extends WireMessage {}
 
   /**
@@ -72,8 +61,6 @@ public final class ShardProtocol {
   }
 
   /** Messages to the shards of a node, after {@link ShardsOpened}. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-  @JsonSubTypes({@JsonSubTypes.Type(RunLoop.class), @JsonSubTypes.Type(SavePart.class), @JsonSubTypes.Type(Close.class)})
   public sealed interface Task extends WireMessage {}
 
   /** Runs a loop. */
@@ -86,15 +73,6 @@ public final class ShardProtocol {
   public record Close(String reason) implements Task {}
 
   /** Messages from the shards of a node. {@code node} is the number of the node in the epoch. */
-  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
-  @JsonSubTypes({
-    @JsonSubTypes.Type(ShardsOpened.class),
-    @JsonSubTypes.Type(RestoreRefused.class),
-    @JsonSubTypes.Type(LoopDone.class),
-    @JsonSubTypes.Type(StateCopied.class),
-    @JsonSubTypes.Type(PartSaved.class),
-    @JsonSubTypes.Type(HostFailed.class)
-  })
   public sealed interface Report extends WireMessage {
     int node();
   }
