@@ -27,12 +27,7 @@ public final class ControlProtocol {
    */
   public record Submit(
       String key, String directory, RunOptions settings, int priority, int nodes, Requester requester,
-      ActorRef<Reply> replyTo) implements Request {
-    /** A run without a fixed number of nodes, submitted with the cluster's token. */
-    public Submit(String key, String directory, RunOptions settings, int priority, ActorRef<Reply> replyTo) {
-      this(key, directory, settings, priority, 0, Requester.CLUSTER, replyTo);
-    }
-  }
+      ActorRef<Reply> replyTo) implements Request {}
 
   /**
    * Requests the known runs, in the order of the queue.
@@ -46,12 +41,7 @@ public final class ControlProtocol {
   public record GetRun(String run, ActorRef<Reply> replyTo) implements Request {}
 
   /** Changes the priority of a queued run. Answered by {@link Run}. */
-  public record Prioritise(String run, int priority, Requester requester, ActorRef<Reply> replyTo) implements Request {
-    /** A request with the cluster's token. */
-    public Prioritise(String run, int priority, ActorRef<Reply> replyTo) {
-      this(run, priority, Requester.CLUSTER, replyTo);
-    }
-  }
+  public record Prioritise(String run, int priority, Requester requester, ActorRef<Reply> replyTo) implements Request {}
 
   /**
    * Requests an operation on a run.
@@ -59,12 +49,7 @@ public final class ControlProtocol {
    * @param idempotencyKey chosen by the client; null: none
    */
   public record Operate(String run, OperationKind kind, @Nullable String idempotencyKey, Requester requester, ActorRef<Reply> replyTo)
-      implements Request {
-    /** A request with the cluster's token. */
-    public Operate(String run, OperationKind kind, @Nullable String idempotencyKey, ActorRef<Reply> replyTo) {
-      this(run, kind, idempotencyKey, Requester.CLUSTER, replyTo);
-    }
-  }
+      implements Request {}
 
   /** Requests the state of an operation. */
   public record GetOperation(String id, ActorRef<Reply> replyTo) implements Request {}

@@ -29,13 +29,6 @@ public record EpochOrder(
     nodes = List.copyOf(nodes);
   }
 
-  /** An order without trials. */
-  public EpochOrder(
-      String run, long epoch, String directory, String parametersDigest, int node, List<NodeShare> nodes, EpochKind kind,
-      @Nullable CheckpointId restore) {
-    this(run, epoch, directory, parametersDigest, node, nodes, kind, restore, null);
-  }
-
   /** The share of the node that receives this order. */
   public NodeShare own() {
     return nodes.get(node);

@@ -29,11 +29,6 @@ public record NodeFacts(String name, Capacity capacity, int shards, @Nullable Me
    * @param memory how it shares its memory with a job
    */
   public record Membership(String address, String api, LinkAddress links, List<String> roles, NodeProcess process, NodeMemory memory) {
-    /** Of a node whose machine has room for any heap, and whose jobs get the same heap as it has. */
-    public Membership(String address, String api, LinkAddress links, List<String> roles, NodeProcess process) {
-      this(address, api, links, roles, process, new NodeMemory(process.heapBytes(), process.heapBytes(), Long.MAX_VALUE));
-    }
-
     /** A larger heap must leave a third of the memory to the job. */
     private Membership besideJob() {
       return new Membership(

@@ -21,11 +21,6 @@ public record NodeShare(int node, String name, List<NeuronRange> shards, NodeFac
     shards = List.copyOf(shards);
   }
 
-  /** A share for which the node uses its GPUs if it can. */
-  public NodeShare(int node, String name, List<NeuronRange> shards, NodeFacts.@Nullable LinkAddress links) {
-    this(node, name, shards, links, false);
-  }
-
   /** All neurons of the node. */
   public NeuronRange range() {
     return new NeuronRange(shards.getFirst().from(), shards.getLast().to());

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunRequest(
     SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options, int nodes, String owner) {
-
   /** The folder of a data directory in which its jobs keep their records. */
   public static final String JOB_FOLDER = ".job";
   /**
@@ -31,16 +30,6 @@ public record RunRequest(
       throw new ConfigException("directory = " + SafeText.quoted(directory) + ": must be a path below the root, such as runs/first");
     }
     ConfigException.requireAtLeast(0, "nodes", nodes);
-  }
-
-  /** Creates a request without an owner or a fixed number of nodes. */
-  public RunRequest(SubmitKey key, String directory, @Nullable ExperimentIdentity experiment, RunOptions options) {
-    this(key, directory, experiment, options, 0, "");
-  }
-
-  /** Creates a request without the experiment, before the directory has been read. */
-  public RunRequest(SubmitKey key, String directory, RunOptions options) {
-    this(key, directory, null, options);
   }
 
   public RunRequest withExperiment(ExperimentIdentity held) {

@@ -241,7 +241,7 @@ final class RunLeader {
     List<NodeShare> shares = placement.shares();
     EpochOrder order =
         new EpochOrder(
-            setup.run(), epoch.epoch(), setup.directory().toString(), config.digest(), 0, shares, epoch.kind(), epoch.restore());
+            setup.run(), epoch.epoch(), setup.directory().toString(), config.digest(), 0, shares, epoch.kind(), epoch.restore(), null);
     phase = new RunPhase.Opening(epoch);
     effects.add(new Effect.OpenEpoch(order, placement.holders(members)));
     report(new TrainingEvent.EpochStarted(epoch.epoch(), shares));

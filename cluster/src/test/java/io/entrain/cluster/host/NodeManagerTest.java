@@ -68,8 +68,8 @@ class NodeManagerTest {
   }
 
   private void order(long epoch) {
-    NodeShare all = new NodeShare(0, "here", List.of(new NeuronRange(0, 1)), null);
-    EpochOrder order = new EpochOrder("test", epoch, "/", "", 0, List.of(all), EpochKind.TRAINING, null);
+    NodeShare all = new NodeShare(0, "here", List.of(new NeuronRange(0, 1)), null, false);
+    EpochOrder order = new EpochOrder("test", epoch, "/", "", 0, List.of(all), EpochKind.TRAINING, null, null);
     orders.tell(new ShardProtocol.OpenShards(order, reports.ref()));
   }
 

@@ -236,9 +236,10 @@ class LostMessagesIT {
     String run =
         submit("trained", RunOptions.of(Job.of(populateCommand(new SweepRequest(), "net", "--seeds=1", "-n=1000000", "--ntrials=2"))), 1);
     Awaitility.await().atMost(TIMEOUT).until(() -> TestCluster.run(node, run).jobProgress().tasks() > 0);
-    ask(ControlProtocol.Refused.class, to -> new ControlProtocol.Prioritise(run, 1, to));
-    String stop = ask(ControlProtocol.OperationIs.class, to -> new ControlProtocol.Operate(run, OperationKind.STOP, null, to))
-        .operation().id();
+    ask(ControlProtocol.Refused.class, to -> new ControlProtocol.Prioritise(run, 1, Requester.CLUSTER, to));
+    String stop =
+        ask(ControlProtocol.OperationIs.class, to -> new ControlProtocol.Operate(run, OperationKind.STOP, null, Requester.CLUSTER, to))
+            .operation().id();
     awaitEnd(run, RunState.STOPPED);
     assertThat(folder.resolve("root/trained/sweep/sweep.csv")).content().contains("stopped");
     ask(ControlProtocol.OperationIs.class, to -> new ControlProtocol.GetOperation(stop, to));

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.training.TrainOptions;
@@ -129,7 +130,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public static String submit(TestNode node, String directory, RunOptions settings) throws Exception {
-    ControlProtocol.Reply reply = ask(node, replyTo -> new ControlProtocol.Submit("key-" + directory, directory, settings, 0, replyTo));
+    ControlProtocol.Reply reply =
+        ask(node, replyTo -> new ControlProtocol.Submit("key-" + directory, directory, settings, 0, 0, Requester.CLUSTER, replyTo));
     return ((ControlProtocol.Submitted) reply).run().id();
   }
 

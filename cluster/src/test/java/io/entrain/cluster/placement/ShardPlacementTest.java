@@ -6,6 +6,7 @@ import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.memory.NeuronMemory;
 import io.entrain.cluster.protocol.Capacity;
 import io.entrain.cluster.protocol.NodeFacts;
+import io.entrain.cluster.protocol.NodeMemory;
 import io.entrain.cluster.protocol.NodeProcess;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.network.NeuronRange;
@@ -31,7 +32,10 @@ class ShardPlacementTest {
     long heap = NeuronMemory.BASE + neurons * 1300;
     NodeProcess process = new NodeProcess(1, heap, List.of(), "", 1, Instant.EPOCH);
     return new NodeFacts(
-        name, Capacity.ofThreads(1), 1, new NodeFacts.Membership("", "", new NodeFacts.LinkAddress("", 0), List.of(), process));
+        name, Capacity.ofThreads(1), 1,
+        new NodeFacts.Membership(
+            "", "", new NodeFacts.LinkAddress("", 0), List.of(), process,
+            new NodeMemory(process.heapBytes(), process.heapBytes(), Long.MAX_VALUE)));
   }
 
   @Test

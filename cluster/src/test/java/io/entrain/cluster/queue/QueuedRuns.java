@@ -45,7 +45,7 @@ final class QueuedRuns {
   /** Submits a run for a data directory that exists. */
   static RunEntry submit(Path root, String directory, String key) {
     RunOptions options = new RunOptions(TrainOptions.ofLoops(8), 0);
-    RunRegistry registry = new RunRegistry(root, new SplittableRandom(key.hashCode()));
-    return registry.submit(new RunRequest(new SubmitKey(key), directory, options), 0, Instant.now()).entry();
+    RunRegistry registry = new RunRegistry(root, root, new SplittableRandom(key.hashCode()));
+    return registry.submit(new RunRequest(new SubmitKey(key), directory, null, options, 0, ""), 0, Instant.now()).entry();
   }
 }

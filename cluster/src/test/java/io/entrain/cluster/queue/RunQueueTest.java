@@ -8,6 +8,7 @@ import io.entrain.cluster.SmallNetwork;
 import io.entrain.cluster.placement.Wait;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.JobProgress;
+import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
@@ -40,7 +41,8 @@ class RunQueueTest {
   Path root;
 
   private ControlProtocol.Submit initialisation(int tasks) {
-    return new ControlProtocol.Submit("key-" + tasks, "data", new RunOptions(TrainOptions.ofLoops(1), tasks), 0, null);
+    return new ControlProtocol.Submit(
+        "key-" + tasks, "data", new RunOptions(TrainOptions.ofLoops(1), tasks), 0, 0, Requester.CLUSTER, null);
   }
 
   @Test
@@ -196,7 +198,8 @@ class RunQueueTest {
     RunQueue queue = QueuedRuns.queue(root);
     queue.submit(
         new ControlProtocol.Submit(
-            "urgent", "1", RunOptions.of(Job.of(populateCommand(new TestRequest(), "net", "-n=2", "--no-plot"))), 9, null));
+            "urgent", "1", RunOptions.of(Job.of(populateCommand(new TestRequest(), "net", "-n=2", "--no-plot"))), 9, 0, Requester.CLUSTER,
+            null));
     assertThat(queue.candidates(List.of()).wanting()).containsExactly(first);
     queue.postpone(first);
     assertThat(queue.candidates(List.of()).wanting()).isEmpty();

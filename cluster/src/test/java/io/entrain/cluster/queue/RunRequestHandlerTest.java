@@ -56,7 +56,7 @@ class RunRequestHandlerTest {
 
   private ControlProtocol.Reply submit(String key, String directory) {
     RunOptions settings = new RunOptions(TrainOptions.ofLoops(10), 0);
-    return ask(replyTo -> new ControlProtocol.Submit(key, directory, settings, 0, replyTo));
+    return ask(replyTo -> new ControlProtocol.Submit(key, directory, settings, 0, 0, Requester.CLUSTER, replyTo));
   }
 
   private RunView submitted() {
@@ -64,7 +64,7 @@ class RunRequestHandlerTest {
   }
 
   private ControlProtocol.Reply operate(String run, OperationKind kind, String key) {
-    return ask(replyTo -> new ControlProtocol.Operate(run, kind, key, replyTo));
+    return ask(replyTo -> new ControlProtocol.Operate(run, kind, key, Requester.CLUSTER, replyTo));
   }
 
   private RunState state(String run) {

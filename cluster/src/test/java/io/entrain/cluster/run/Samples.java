@@ -35,6 +35,6 @@ public final class Samples {
   }
 
   public static RunRequest request(String key, int loops) {
-    return new RunRequest(new SubmitKey(key), "data", options(loops));
+    return new RunRequest(new SubmitKey(key), "data", null, options(loops), 0, "");
   }
 }

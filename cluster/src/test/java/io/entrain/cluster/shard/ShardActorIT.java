@@ -41,9 +41,9 @@ class ShardActorIT {
   @ValueSource(booleans = {false, true})
   void shouldEndALoopThatAStoppedShardHasNotBegun(boolean asGpuWorker, @TempDir Path directory) throws IOException {
     SmallNetwork.init(directory);
-    NodeShare all = new NodeShare(0, "here", List.of(new NeuronRange(0, 64), new NeuronRange(64, 120)), null);
+    NodeShare all = new NodeShare(0, "here", List.of(new NeuronRange(0, 64), new NeuronRange(64, 120)), null, false);
     String digest = ConfigLoader.load(directory).experiment().digest();
-    EpochOrder order = new EpochOrder("test", 1, directory.toString(), digest, 0, List.of(all), EpochKind.TRAINING, null);
+    EpochOrder order = new EpochOrder("test", 1, directory.toString(), digest, 0, List.of(all), EpochKind.TRAINING, null, null);
     try (EpochShards shards = new DataDirectoryShards(null, NodeHardware.processors(1), PluginLoader.ofAnySource()).open(order)) {
       ActorRef<ShardActor.RunLoop> first = spawn(asGpuWorker ? GpuWorker.create(shards, 0) : ShardActor.create(shards, 0));
       TestProbe<ShardActor.LoopEnded> replies = kit.createTestProbe();

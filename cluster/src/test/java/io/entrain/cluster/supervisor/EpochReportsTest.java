@@ -24,10 +24,10 @@ class EpochReportsTest {
   private long nanos;
   private final EpochReports reports =
       new EpochReports(
-          new EpochOrder("run", 7, "data", "", 0, List.of(share(0, "a"), share(1, "b")), EpochKind.TRAINING, null), () -> nanos);
+          new EpochOrder("run", 7, "data", "", 0, List.of(share(0, "a"), share(1, "b")), EpochKind.TRAINING, null, null), () -> nanos);
 
   private static NodeShare share(int node, String name) {
-    return new NodeShare(node, name, List.of(new NeuronRange(16 * node, 16 * node + 16)), new NodeFacts.LinkAddress("", 0));
+    return new NodeShare(node, name, List.of(new NeuronRange(16 * node, 16 * node + 16)), new NodeFacts.LinkAddress("", 0), false);
   }
 
   private void open() {

@@ -77,8 +77,8 @@ class JournalActorIT {
     journal.tell(JournalActor.BeginEpoch.BEGIN_EPOCH);
     epoch = next(JournalActor.EpochPrepared.class).epoch();
     NodeShare all =
-        new NodeShare(0, "here", List.of(new NeuronRange(0, loaded.experiment().population().neurons())), null);
-    EpochOrder order = new EpochOrder("test", epoch, directory.toString(), digest, 0, List.of(all), EpochKind.TRAINING, null);
+        new NodeShare(0, "here", List.of(new NeuronRange(0, loaded.experiment().population().neurons())), null, false);
+    EpochOrder order = new EpochOrder("test", epoch, directory.toString(), digest, 0, List.of(all), EpochKind.TRAINING, null, null);
     shards = new DataDirectoryShards(null, NodeHardware.processors(1), PluginLoader.ofAnySource()).open(order);
     journal.tell(new JournalActor.ShardsReady(epoch, shards.tasks(), shards.digest(), shards.experiment()));
     return journal;

@@ -43,7 +43,8 @@ abstract class LedJob {
   static final Failure NO_MEMORY = new Failure(FailureKind.OUT_OF_MEMORY, "out of memory", null);
   static final Failure KILLED = new Failure(FailureKind.PROCESS_LOST, "the process of the job on n2 was killed", null);
   static final RunEntry ENTRY = new RunEntry(
-      RunId.create(Instant.EPOCH, new SplittableRandom(1)), new RunRequest(new SubmitKey("key"), "net", RunOptions.of(Job.Fit.of("s.h5"))),
+      RunId.create(Instant.EPOCH, new SplittableRandom(1)),
+      new RunRequest(new SubmitKey("key"), "net", null, RunOptions.of(Job.Fit.of("s.h5")), 0, ""),
       1, Instant.EPOCH);
 
   final ActorRef<JobProtocol.Command> host = TestInbox.<JobProtocol.Command>create().getRef();

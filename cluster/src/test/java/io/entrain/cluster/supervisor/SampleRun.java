@@ -22,7 +22,7 @@ final class SampleRun {
     RunOptions options = new RunOptions(TrainOptions.ofLoops(loops), initTasks);
     return new RunEntry(
         new RunId("20261124-120000-00000001"),
-        new RunRequest(new SubmitKey("key"), "data", experiment, options),
+        new RunRequest(new SubmitKey("key"), "data", experiment, options, 0, ""),
         0,
         Instant.parse("2026-11-24T12:00:00Z"));
   }

@@ -76,11 +76,11 @@ class LargeAnswersIT {
   void shouldListManyRunsOnEachNode() throws IOException {
     try (ProcessCluster cluster = ProcessCluster.of(folder, 2)) {
       Path data = cluster.init("data");
-      RunRegistry registry = new RunRegistry(cluster.root(), new SplittableRandom(1));
+      RunRegistry registry = new RunRegistry(cluster.root(), cluster.root(), new SplittableRandom(1));
       String directory = cluster.root().relativize(data).toString();
       RunOptions options = new RunOptions(TrainOptions.ofLoops(100_000), 0);
       for (int i = 0; i < RUNS; i++) {
-        registry.submit(new RunRequest(new SubmitKey("run-" + i), directory, options), 0, Instant.now());
+        registry.submit(new RunRequest(new SubmitKey("run-" + i), directory, null, options, 0, ""), 0, Instant.now());
       }
       for (NodeProcess node : cluster.nodes()) {
         Api.Answer answer = cluster.apiOf(node).get("/api/v1/runs?limit=" + RUNS);

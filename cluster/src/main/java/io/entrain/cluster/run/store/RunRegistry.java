@@ -49,13 +49,9 @@ public final class RunRegistry {
 
   /**
    * @param root root directory; must exist
+   * @param queue the directory that has the index; usually the root
    * @param random used to create run ids
    */
-  public RunRegistry(Path root, RandomGenerator random) {
-    this(root, root, random);
-  }
-
-  /** {@code queue}: the directory that has the index, in place of the root. */
   public RunRegistry(Path root, Path queue, RandomGenerator random) {
     this(root, queue, random, directory -> new EpochDirectory(directory).list());
   }

@@ -44,7 +44,7 @@ class RunIndexTest {
 
   @Test
   void shouldReturnTheSubmittedRequest() {
-    RunRequest request = new RunRequest(new SubmitKey("k"), "labs/\u00fcber/run 1", Samples.from(new RestorePoint.Latest()));
+    RunRequest request = new RunRequest(new SubmitKey("k"), "labs/\u00fcber/run 1", null, Samples.from(new RestorePoint.Latest()), 0, "");
     RunEntry entry = index().add(request, 0, NOON).entry();
 
     assertThat(index().list().entries()).containsExactly(entry);
@@ -65,7 +65,7 @@ class RunIndexTest {
   @Test
   void shouldNameTheDifferencesWhenAKeyIsUsedForAnotherRequest() {
     RunId run = index().add(request("key", 100), 0, NOON).entry().id();
-    RunRequest other = new RunRequest(new SubmitKey("key"), "elsewhere", Samples.options(200));
+    RunRequest other = new RunRequest(new SubmitKey("key"), "elsewhere", null, Samples.options(200), 0, "");
 
     assertThatExceptionOfType(SubmitConflictException.class)
         .isThrownBy(() -> index().add(other, 0, NOON))
@@ -177,9 +177,9 @@ class RunIndexTest {
     for (String directory : List.of("../x", "/x", "a//b", "a/./b", "a/..", "", ".entrain/x", "a\\b", "a\u0000b")) {
       assertThatExceptionOfType(ConfigException.class)
           .as(directory)
-          .isThrownBy(() -> new RunRequest(new SubmitKey("k"), directory, Samples.options(1)));
+          .isThrownBy(() -> new RunRequest(new SubmitKey("k"), directory, null, Samples.options(1), 0, ""));
     }
-    assertThat(new RunRequest(new SubmitKey("k"), ".", Samples.options(1)).directory()).isEqualTo(".");
+    assertThat(new RunRequest(new SubmitKey("k"), ".", null, Samples.options(1), 0, "").directory()).isEqualTo(".");
   }
 
   @Test

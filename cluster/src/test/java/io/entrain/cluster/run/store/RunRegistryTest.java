@@ -43,7 +43,7 @@ class RunRegistryTest {
   @BeforeEach
   void create() throws IOException {
     Files.createDirectory(root.resolve("data"));
-    registry = new RunRegistry(root, new SplittableRandom(1));
+    registry = new RunRegistry(root, root, new SplittableRandom(1));
   }
 
   @Test
@@ -55,7 +55,7 @@ class RunRegistryTest {
 
   @Test
   void shouldRefuseARunWithoutADataDirectory() {
-    RunRequest request = new RunRequest(new SubmitKey("key"), "none", Samples.options(1));
+    RunRequest request = new RunRequest(new SubmitKey("key"), "none", null, Samples.options(1), 0, "");
 
     assertThatExceptionOfType(ConfigException.class)
         .isThrownBy(() -> registry.submit(request, 0, NOON))
@@ -69,7 +69,7 @@ class RunRegistryTest {
     RunEntry second = registry.submit(request("2", 10), 0, NOON).entry();
     save(first, RunCommand.START, NOON);
 
-    RunRegistry.Overview overview = new RunRegistry(root, new SplittableRandom(2)).overview();
+    RunRegistry.Overview overview = new RunRegistry(root, root, new SplittableRandom(2)).overview();
 
     assertThat(overview.runs()).extracting(RunStatus::entry).containsExactly(first, second);
     assertThat(overview.runs()).extracting(run -> run.record().state()).containsExactly(RunState.RUNNING, RunState.QUEUED);
@@ -121,7 +121,7 @@ class RunRegistryTest {
   void shouldShowTheOthersWhenOneRunCannotBeRead() throws IOException {
     Files.createDirectory(root.resolve("other"));
     RunEntry damaged = registry.submit(request("1", 10), 0, NOON).entry();
-    RunEntry sound = registry.submit(new RunRequest(new SubmitKey("2"), "other", Samples.options(1)), 0, NOON).entry();
+    RunEntry sound = registry.submit(new RunRequest(new SubmitKey("2"), "other", null, Samples.options(1), 0, ""), 0, NOON).entry();
     save(damaged, RunCommand.START, NOON);
     Files.writeString(root.resolve("data/run.json"), "");
     Files.writeString(root.resolve("data/epochs/epoch-000001-" + damaged.id() + ".json"), "");
