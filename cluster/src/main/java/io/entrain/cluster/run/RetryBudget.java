@@ -31,6 +31,11 @@ public final class RetryBudget {
     this.consecutiveFailures = withoutProgress;
   }
 
+  /** Continues with the failures that an earlier supervisor of a run has recorded. */
+  public static RetryBudget after(RunRecord run, RetryPolicy policy, long seed) {
+    return new RetryBudget(policy, seed, run.progress().completedLoop(), run.recoveries().withoutProgress());
+  }
+
   /** What to do after a failure. */
   public sealed interface Decision {
     /** Start a new epoch after this time. */

@@ -18,6 +18,11 @@ public record RunProgress(int baseLoop, int completedLoop, int checkpointLoop, d
     return baseLoop != NOT_BEGUN;
   }
 
+  /** Whether an epoch may start from a checkpoint of this loop: it must belong to this run, or be the one from which the run started. */
+  public boolean canBeginFrom(int loop) {
+    return !hasBegun() || loop >= Math.max(1, baseLoop) && loop <= Math.max(baseLoop, checkpointLoop);
+  }
+
   /**
    * The progress when training starts.
    *

@@ -71,7 +71,7 @@ public final class ActorTrainer {
             loaded,
             new CheckpointStore(absolute, loaded.experiment().digest()),
             RetryPolicy.DEFAULT,
-            warnings -> new CommandRun(absolute, options, warnings),
+            warnings -> new CommandRun(absolute, options, null, warnings),
             PluginLoader.ofAnySource(),
             Map::of);
     BlockingQueue<TrainingEvent> events = new LinkedBlockingQueue<>();

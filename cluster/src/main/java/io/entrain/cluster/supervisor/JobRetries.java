@@ -26,7 +26,7 @@ final class JobRetries {
 
   /** Continues with the failures that an earlier supervisor has recorded. */
   void restore() {
-    budget = new RetryBudget(policy, 0, run.retryHistory().highestLoop(), run.retryHistory().withoutProgress());
+    budget = RetryBudget.after(run.record(), policy, 0);
   }
 
   /** The first stage is no progress, because every attempt reaches it. */
@@ -46,12 +46,12 @@ final class JobRetries {
   }
 
   void progressed() {
-    run.progressed();
+    run.update(run.record().afterProgress());
     budget.progressed();
   }
 
   /** Records a failure, and decides what follows. {@code now}: time of a monotonic clock. */
   RetryBudget.Decision failed(Duration now) {
-    return budget.next(now, run.retryHistory().highestLoop());
+    return budget.next(now, run.record().progress().completedLoop());
   }
 }

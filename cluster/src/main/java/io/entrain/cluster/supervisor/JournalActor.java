@@ -11,6 +11,7 @@ import io.entrain.cluster.protocol.EpochKind;
 import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunCommand;
+import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunState;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
@@ -105,7 +106,7 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
   sealed interface Event {}
 
   /** An epoch has begun. {@code restore}: checkpoint to start from; null: start from the beginning. */
-  record EpochPrepared(long epoch, EpochKind kind, @Nullable CheckpointId restore, SupervisedRun.RetryHistory retries) implements Event {}
+  record EpochPrepared(long epoch, EpochKind kind, @Nullable CheckpointId restore, RunRecord record) implements Event {}
 
   /** Run this loop next. Loop 0 is the initial pass. */
   record Next(PlannedLoop loop, TaskCorrelations correlations) implements Event {}

@@ -43,15 +43,20 @@ final class RestoreCandidates {
       return;
     }
     candidates.clear();
-    if (run.needsNoCheckpoint() && store.highestLoop().isEmpty()) {
+    if (run.record().options().total() && store.highestLoop().isEmpty()) {
       return;
     }
-    run.restorePoint().ifPresent(point -> {
-      store.candidates(point, warnings).stream().filter(id -> run.canBeginFrom(id.loop())).forEach(candidates::add);
-      if (candidates.isEmpty() && !run.startedWithoutCheckpoint()) {
+    run.record().restorePoint().ifPresent(point -> {
+      store.candidates(point, warnings).stream().filter(id -> run.record().progress().canBeginFrom(id.loop())).forEach(candidates::add);
+      if (lacksCheckpoint()) {
         throw new ConfigException(directory + ": there is no checkpoint of this run to continue from");
       }
     });
+  }
+
+  /** A run that has started without a checkpoint can do so again. */
+  private boolean lacksCheckpoint() {
+    return candidates.isEmpty() && run.record().progress().baseLoop() != 0;
   }
 
   void clear() {
@@ -66,8 +71,8 @@ final class RestoreCandidates {
    */
   void rejectFirst(String message) {
     CheckpointId damaged = candidates.remove();
-    if (candidates.isEmpty() && !run.startedWithoutCheckpoint()) {
-      String others = run.restorePoint().filter(point -> !(point instanceof RestorePoint.Latest)).map(store::others)
+    if (lacksCheckpoint()) {
+      String others = run.record().restorePoint().filter(point -> !(point instanceof RestorePoint.Latest)).map(store::others)
           .orElse("there is no other checkpoint to start from");
       throw new ConfigException("checkpoint of loop %d: %s; %s".formatted(damaged.loop(), message, others));
     }

@@ -15,6 +15,7 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.StartingPoint;
 import io.entrain.training.TaskChoice;
+import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingJournal;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.TrainingPlan;
@@ -151,12 +152,12 @@ final class RunJournal implements AutoCloseable {
     run.takeLossBefore().ifPresent(loss -> reportChange(new JournalActor.Origin.Fault(loss)));
     reportState();
     if (!run.state().ended()) {
-      events.accept(new JournalActor.EpochPrepared(epoch, kind, candidates.first().orElse(null), run.retryHistory()));
+      events.accept(new JournalActor.EpochPrepared(epoch, kind, candidates.first().orElse(null), run.record()));
     }
   }
 
   private EpochKind nextKind() {
-    if (run.initTasks() == 0 || run.state().ended()) {
+    if (run.record().options().initTasks() == 0 || run.state().ended()) {
       return EpochKind.TRAINING;
     }
     initialisation.removeParts();
@@ -200,8 +201,9 @@ final class RunJournal implements AutoCloseable {
     }
     int loop = candidates.first().map(CheckpointId::loop).orElse(0);
     TaskChoice tasks = TaskChoice.of(config, ready.tasks(), setup.plugins());
-    TrainingJournal.setLaterCheckpointsAside(run.restorePoint().orElse(null), loop, setup.directory(), store, listener);
-    TrainingPlan plan = run.begin(StartingPoint.after(loop, store, setup.directory(), run.options(), ready.tasks(), listener::warn), tasks);
+    TrainingJournal.setLaterCheckpointsAside(run.record().restorePoint().orElse(null), loop, setup.directory(), store, listener);
+    TrainOptions options = run.record().options().training();
+    TrainingPlan plan = run.begin(StartingPoint.after(loop, store, setup.directory(), options, ready.tasks(), listener::warn), tasks);
     training = TrainingJournal.continueAfter(loop, setup.directory(), config, store, plan, listener);
   }
 
@@ -284,8 +286,9 @@ final class RunJournal implements AutoCloseable {
     Saving complete = saving;
     if (training == null) {
       saving = null;
-      Provenance provenance = Provenance.of(InitSources.generated(run.initTasks()), null, null);
-      InitReport report = initialisation.complete(run.initTasks(), parts, ProvenanceFile.writer(provenance, setup.directory()));
+      int tasks = run.record().options().initTasks();
+      Provenance provenance = Provenance.of(InitSources.generated(tasks), null, null);
+      InitReport report = initialisation.complete(tasks, parts, ProvenanceFile.writer(provenance, setup.directory()));
       events.accept(new JournalActor.Initialised(report));
       proceed(step == NextStep.END ? NextStep.END : NextStep.HOLD);
     } else if (complete != null) {

@@ -64,7 +64,7 @@ final class RunLeader {
   RunLeader(RunSetup setup) {
     this.setup = setup;
     config = setup.loaded().experiment();
-    budget = budget(0, 0);
+    budget = new RetryBudget(setup.retries(), config.seed(), 0, 0);
   }
 
   RunPhase phase() {
@@ -136,10 +136,6 @@ final class RunLeader {
     return phase instanceof RunPhase.Training;
   }
 
-  private RetryBudget budget(int highestLoop, int withoutProgress) {
-    return new RetryBudget(setup.retries(), config.seed(), highestLoop, withoutProgress);
-  }
-
   private void onRequest(TrainingSupervisor.Request request) {
     requests.add(request.kind(), request.operation());
     Optional<RunCommand> command = request.kind().command();
@@ -191,7 +187,7 @@ final class RunLeader {
     closeEpoch("another epoch begins");
     if (!budgetRestored) {
       budgetRestored = true;
-      budget = budget(next.retries().highestLoop(), next.retries().withoutProgress());
+      budget = RetryBudget.after(next.record(), setup.retries(), config.seed());
     }
     savedLoop = next.restore() == null ? 0 : next.restore().loop();
     lastLoop = savedLoop;

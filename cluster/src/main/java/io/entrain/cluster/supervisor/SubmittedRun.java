@@ -4,21 +4,14 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunCommand;
-import io.entrain.cluster.run.RunProgress;
 import io.entrain.cluster.run.RunRecord;
-import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.store.EpochClaim;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunRecordStore;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
-import io.entrain.training.StartingPoint;
-import io.entrain.training.TaskChoice;
-import io.entrain.training.TrainOptions;
-import io.entrain.training.TrainingPlan;
 import io.entrain.training.checkpoint.CheckpointId;
-import io.entrain.training.checkpoint.RestorePoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -130,14 +123,14 @@ public final class SubmittedRun implements SupervisedRun {
     }
   }
 
-  /** Current state of the run. */
+  @Override
   public RunRecord record() {
     return record;
   }
 
   @Override
-  public RunState state() {
-    return record.state();
+  public void update(RunRecord next) {
+    record = next;
   }
 
   @Override
@@ -148,75 +141,8 @@ public final class SubmittedRun implements SupervisedRun {
   }
 
   @Override
-  public TrainOptions options() {
-    return record.options().training();
-  }
-
-  @Override
-  public int initTasks() {
-    return entry.request().options().initTasks();
-  }
-
-  @Override
-  public Optional<RestorePoint> restorePoint() {
-    return record.restorePoint();
-  }
-
-  @Override
-  public boolean needsNoCheckpoint() {
-    return record.options().total();
-  }
-
-  @Override
-  public TrainingPlan begin(StartingPoint start, TaskChoice tasks) {
-    RunRecord next = record;
-    if (!next.progress().hasBegun()) {
-      next = next.with(next.progress().begun(start.loop(), start.best()));
-    }
-    write(next.state() == RunState.RUNNING ? next : next.after(RunCommand.START, Instant.now()));
-    return new TrainingPlan(record.options().training(), tasks, start.withBest(record.progress().best()), record.lastLoop());
-  }
-
-  @Override
-  public boolean canBeginFrom(int loop) {
-    RunProgress progress = record.progress();
-    return !progress.hasBegun()
-        || loop >= Math.max(1, progress.baseLoop()) && loop <= Math.max(progress.baseLoop(), progress.checkpointLoop());
-  }
-
-  @Override
-  public boolean startedWithoutCheckpoint() {
-    return record.progress().baseLoop() == 0;
-  }
-
-  @Override
   public CheckpointId checkpointId(int loop) {
     return new CheckpointId(loop, requireClaim().number());
-  }
-
-  @Override
-  public RetryHistory retryHistory() {
-    return new RetryHistory(record.progress().completedLoop(), record.recoveries().withoutProgress());
-  }
-
-  @Override
-  public void completed(int loop) {
-    record = record.with(record.progress().completed(loop));
-  }
-
-  @Override
-  public void progressed() {
-    record = record.afterProgress();
-  }
-
-  @Override
-  public void saved(int loop, double best) {
-    write(record.with(record.progress().saved(loop, best)));
-  }
-
-  @Override
-  public void change(RunCommand command, String why) {
-    write(record.after(command, why, Instant.now()));
   }
 
   @Override
@@ -232,8 +158,9 @@ public final class SubmittedRun implements SupervisedRun {
     });
   }
 
-  /** Writes the state of the run. Fails without a claim, because another process may be working on the run. */
-  private void write(RunRecord next) {
+  /** Fails without a claim, because another process may be working on the run. */
+  @Override
+  public void write(RunRecord next) {
     EpochClaim current = requireClaim();
     requireDirectory();
     store.save(next, current);

@@ -76,7 +76,7 @@ class FrequentOutagesIT {
     RunOptions options = new RunOptions(new TrainOptions(LOOPS, 1, false, null, Duration.ofHours(1), 0), 0);
     RunSetup setup = new RunSetup(
         "test", directory, loaded, new CheckpointStore(directory, loaded.experiment().digest()), RETRIES,
-        warnings -> new CommandRun(directory, options, warnings), PluginLoader.ofAnySource(), Map::of);
+        warnings -> new CommandRun(directory, options, null, warnings), PluginLoader.ofAnySource(), Map::of);
     NodeFacts facts = NodeFacts.alone("here", 1, 1);
     var manager = kit.spawn(NodeManager.create(facts, NodeHardware.processors(1), FrequentOutagesIT::open, null, () -> {}));
     List<TrainingEvent> events = new CopyOnWriteArrayList<>();

@@ -70,7 +70,7 @@ class JournalActorIT {
             loaded,
             new CheckpointStore(directory, digest),
             RetryPolicy.DEFAULT,
-            warnings -> new CommandRun(directory, new RunOptions(SmallNetwork.options(loops, null), 0), warnings),
+            warnings -> new CommandRun(directory, new RunOptions(SmallNetwork.options(loops, null), 0), null, warnings),
             PluginLoader.ofAnySource(),
             () -> earlierDigests);
     ActorRef<JournalActor.Command> journal = kit.spawn(JournalActor.create(setup, supervisor.ref()));

@@ -308,7 +308,7 @@ final class SimulatedRun {
           saving = 0;
           loopRunning = false;
           CheckpointId restore = saved == 0 ? null : new CheckpointId(saved, 0);
-          emit(new JournalActor.EpochPrepared(current, EpochKind.TRAINING, restore, new SupervisedRun.RetryHistory(0, 0)));
+          emit(new JournalActor.EpochPrepared(current, EpochKind.TRAINING, restore, LedJob.ENTRY.queued()));
         }
         case JournalActor.ShardsReady _ -> {
           if (state.canTrain()) {

@@ -53,7 +53,7 @@ class SubmittedRunTest {
     }
     assertThat(after.beginEpoch()).isEqualTo(3);
     assertThat(after.state()).isEqualTo(RunState.RECOVERING);
-    assertThat(after.restorePoint()).isPresent();
+    assertThat(after.record().restorePoint()).isPresent();
     after.close();
   }
 

@@ -286,7 +286,7 @@ class TrainingSupervisorIT {
   }
 
   private RunSetup.RunOpener local(int loops) {
-    return warnings -> new CommandRun(directory, new RunOptions(SmallNetwork.options(loops, null), 0), warnings);
+    return warnings -> new CommandRun(directory, new RunOptions(SmallNetwork.options(loops, null), 0), null, warnings);
   }
 
   /** A record that first calls {@code before} with the name and the arguments of each method. If that throws, the method is not called. */
