@@ -66,7 +66,7 @@ final class NodeAllocation {
         queue.forEach(demand -> demands.put(demand.run(), demand));
       }
       case NodeDirectory.RunEnded(String run) -> Optional.ofNullable(leases.remove(run)).ifPresent(this::release);
-      case NodeProtocol.Request request -> onRequest(request);
+      case NodeProtocol.FromRun message -> onRequest(message);
       case NodeDirectory.Registered(var managers) -> nodes.register(managers).forEach(manager -> effects.add(new Effect.Describe(manager)));
       case NodeDirectory.Described(Member node) -> {
         if (nodes.describe(node)) {
@@ -83,23 +83,24 @@ final class NodeAllocation {
     }
   }
 
-  private void onRequest(NodeProtocol.Request request) {
-    Optional<Lease> known = Optional.ofNullable(leases.get(request.run()));
-    switch (request) {
-      case NodeProtocol.Reserve reserve -> open(reserve.run(), reserve.directory()).reserve(reserve.work());
-      case NodeProtocol.Use use -> open(use.run(), use.directory()).use(use);
+  private void onRequest(NodeProtocol.FromRun message) {
+    Optional<Lease> known = Optional.ofNullable(leases.get(message.run()));
+    switch (message.request()) {
+      case NodeProtocol.Reserve reserve -> open(message).reserve(reserve.work());
+      case NodeProtocol.Use use -> open(message).use(use);
       case NodeProtocol.Release _ -> known.ifPresent(this::release);
-      case NodeProtocol.TestWriting test -> {
-        open(test.run(), test.directory()).unwritten = test.failure();
+      case NodeProtocol.TestWriting(Failure failure) -> {
+        open(message).unwritten = failure;
         root.hurry();
       }
       case NodeProtocol.Waited loop -> known.ifPresent(lease -> onLoop(lease, loop));
     }
   }
 
-  private Lease open(String run, String directory) {
+  private Lease open(NodeProtocol.FromRun message) {
     return leases.computeIfAbsent(
-        run, _ -> new Lease(run, new NodeCheck(directory, run, settings.sharedDirectoryTimeout()), nodes, settings, effects::add));
+        message.run(),
+        run -> new Lease(run, new NodeCheck(message.directory(), run, settings.sharedDirectoryTimeout()), nodes, settings, effects::add));
   }
 
   /** A run often releases its nodes because one of them has died, so the runs that wait for them ask them again. */

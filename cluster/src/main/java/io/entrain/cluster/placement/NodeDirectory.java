@@ -77,7 +77,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
 
   /** Messages that may change which run has which node. */
   public sealed interface News extends Command
-      permits NodeProtocol.Request, Wanted, RunEnded, Drain, Registered, Described, Checked, MemberChanged {}
+      permits NodeProtocol.FromRun, Wanted, RunEnded, Drain, Registered, Described, Checked, MemberChanged {}
 
   /** Requests a list of all known nodes. {@code shares}: what the nodes of each run hold, by the ids of runs. */
   public record ListNodes(Map<String, List<NodeShare>> shares, ActorRef<ControlProtocol.Reply> replyTo) implements Command {}
@@ -137,7 +137,8 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
           reply(replyTo, new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
       case Drain drain when !allocation.nodes().isKnown(drain.node()) ->
           reply(drain.replyTo(), new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(drain.node())));
-      case NodeProtocol.Waited loop -> allocation.learn(loop); // a small network completes hundreds of loops in a second
+      // A small network completes hundreds of loops in a second.
+      case NodeProtocol.FromRun loop when loop.request() instanceof NodeProtocol.Waited -> allocation.learn(loop);
       case News news -> {
         if (prepare(news)) {
           allocation.learn(news);
@@ -167,14 +168,9 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   /** Does what a message needs besides decisions. Returns false if it is a request that has been refused. */
   private boolean prepare(News news) {
     switch (news) {
-      case NodeProtocol.Reserve reserve -> {
-        return accept(reserve.run(), reserve.directory(), reserve.replyTo());
+      case NodeProtocol.FromRun message -> {
+        return accept(message);
       }
-      case NodeProtocol.Use use -> {
-        return accept(use.run(), use.directory(), use.replyTo());
-      }
-      case NodeProtocol.TestWriting test -> requesters.put(test.run(), test.replyTo());
-      case NodeProtocol.Release(String run) -> endCheck(run);
       case RunEnded(String run) -> {
         requesters.remove(run);
         endCheck(run);
@@ -186,13 +182,17 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
     return true;
   }
 
-  private boolean accept(String run, String directory, ActorRef<NodeProtocol.Answer> replyTo) {
-    requesters.put(run, replyTo);
+  private boolean accept(NodeProtocol.FromRun message) {
+    requesters.put(message.run(), message.replyTo());
     try {
-      beginCheck(run, Path.of(directory));
+      switch (message.request()) {
+        case NodeProtocol.Reserve _, NodeProtocol.Use _ -> beginCheck(message.run(), Path.of(message.directory()));
+        case NodeProtocol.Release _ -> endCheck(message.run());
+        default -> {}
+      }
       return true;
     } catch (DataFileException e) {
-      replyTo.tell(new NodeProtocol.Unusable(Failure.of(e)));
+      message.replyTo().tell(new NodeProtocol.Unusable(Failure.of(e)));
       return false;
     }
   }

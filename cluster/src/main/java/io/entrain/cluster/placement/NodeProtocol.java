@@ -12,25 +12,24 @@ import org.jspecify.annotations.Nullable;
 public final class NodeProtocol {
   private NodeProtocol() {}
 
+  /**
+   * A request with its sender.
+   *
+   * @param run id of the run
+   * @param directory data directory of the run, which all nodes must see
+   */
+  public record FromRun(String run, String directory, Request request, ActorRef<Answer> replyTo) implements NodeDirectory.News {}
+
   /** A request of a run. */
-  public sealed interface Request extends NodeDirectory.News {
-    /** Id of the run. */
-    String run();
-  }
+  public sealed interface Request {}
 
   /**
    * Requests nodes for the shards of a run. {@link Reserved} follows as soon as enough of them are free. After that, {@link Changed}
    * reports that the run should have other nodes, until {@link Release}.
    *
-   * @param directory data directory of the run, which all nodes must see
    * @param work what a job needs the nodes for from now on; null: what its {@link Demand} says
    */
-  public record Reserve(String run, String directory, Demand.@Nullable Work work, ActorRef<Answer> replyTo) implements Request {
-    /** For a training. */
-    public Reserve(String run, String directory, ActorRef<Answer> replyTo) {
-      this(run, directory, null, replyTo);
-    }
-  }
+  public record Reserve(Demand.@Nullable Work work) implements Request {}
 
   /**
    * Says what the processes of a job need and use, in place of any earlier request. It is answered by an {@link Offer}, now and whenever
@@ -41,21 +40,19 @@ public final class NodeProtocol {
    * @param used the nodes on which its processes are working
    * @param leftOut why the job wants no process on some nodes, by their names
    */
-  public record Use(
-      String run, String directory, int stage, int seenOffer, Demand.Work work, Set<String> used, Map<String, String> leftOut,
-      ActorRef<Answer> replyTo) implements Request {}
+  public record Use(int stage, int seenOffer, Demand.Work work, Set<String> used, Map<String, String> leftOut) implements Request {}
 
   /** The run uses no nodes any more. */
-  public record Release(String run) implements Request {}
+  public record Release() implements Request {}
 
   /**
    * The files of the run could not be written. Finds out whether this is the fault of single nodes. The answer is {@link LeftOut},
    * {@link Unusable}, or {@link Waiting} if another node takes over the lead.
    */
-  public record TestWriting(String run, String directory, Failure failure, ActorRef<Answer> replyTo) implements Request {}
+  public record TestWriting(Failure failure) implements Request {}
 
   /** For whom the nodes of the run have waited in its last loop, which took {@code seconds}. */
-  public record Waited(String run, double seconds, Map<String, Double> waited) implements Request {}
+  public record Waited(double seconds, Map<String, Double> waited) implements Request {}
 
   /** An answer to the run. */
   public sealed interface Answer {}

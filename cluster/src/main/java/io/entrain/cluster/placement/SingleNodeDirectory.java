@@ -9,12 +9,12 @@ public final class SingleNodeDirectory {
   private SingleNodeDirectory() {}
 
   /** Answers every request at once. */
-  public static Behavior<NodeProtocol.Request> create(Member member) {
+  public static Behavior<NodeProtocol.FromRun> create(Member member) {
     return Behaviors.receiveMessage(
-        request -> {
-          switch (request) {
-            case NodeProtocol.Reserve reserve -> reserve.replyTo().tell(new NodeProtocol.Reserved(List.of(member)));
-            case NodeProtocol.TestWriting test -> test.replyTo().tell(new NodeProtocol.Unusable(test.failure()));
+        message -> {
+          switch (message.request()) {
+            case NodeProtocol.Reserve _ -> message.replyTo().tell(new NodeProtocol.Reserved(List.of(member)));
+            case NodeProtocol.TestWriting test -> message.replyTo().tell(new NodeProtocol.Unusable(test.failure()));
             case NodeProtocol.Release _, NodeProtocol.Waited _, NodeProtocol.Use _ -> {}
           }
           return Behaviors.same();

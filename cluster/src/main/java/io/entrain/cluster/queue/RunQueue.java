@@ -389,7 +389,7 @@ final class RunQueue {
    *
    * @throws io.entrain.config.ConfigException if the data directory or its parameters cannot be used
    */
-  Behavior<TrainingSupervisor.Command> supervisor(RunEntry entry, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
+  Behavior<TrainingSupervisor.Command> supervisor(RunEntry entry, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     String id = entry.id().value();
     Path directory = directory(entry);
     RunSetup.RunOpener opener = warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings);

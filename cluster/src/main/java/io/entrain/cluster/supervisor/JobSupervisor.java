@@ -27,7 +27,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   private static final Duration TICK = Duration.ofMillis(250);
 
   private final Setup setup;
-  private final ActorRef<NodeProtocol.Request> nodes;
+  private final ActorRef<NodeProtocol.FromRun> nodes;
   private final Consumer<TrainingEvent> observer;
   private final ActorRef<NodeProtocol.Answer> nodeAnswers;
   private final ActorRef<JobProtocol.Report> reports;
@@ -51,7 +50,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   /** The managers of the nodes of the current processes, by the numbers of these. */
   private final Map<Integer, ActorRef<?>> watched = new HashMap<>();
-  private final ActorRef<NodeProtocol.Request> shardRequests;
+  private final ActorRef<NodeProtocol.FromRun> shardRequests;
   /** The call that shards serve; null: none. */
   private @Nullable Served served;
   /** Receives the answers about nodes for this call. */
@@ -64,7 +63,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
-      ActorRef<NodeProtocol.Request> nodes,
+      ActorRef<NodeProtocol.FromRun> nodes,
       Consumer<TrainingEvent> observer) {
     super(context);
     context.setLoggerName(JobSupervisor.class);
@@ -73,7 +72,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
     this.observer = observer;
     nodeAnswers = context.messageAdapter(NodeProtocol.Answer.class, FromNodes::new);
     reports = context.messageAdapter(JobProtocol.Report.class, FromHost::new);
-    shardRequests = context.messageAdapter(NodeProtocol.Request.class, ShardsAsk::new);
+    shardRequests = context.messageAdapter(NodeProtocol.FromRun.class, ShardsAsk::new);
     shardAnswers = context.getSystem().ignoreRef();
     run = setup.opener().open(message -> observer.accept(new TrainingEvent.Warned(message, Cause.DISK)));
     leader = new JobLeader(run, setup.retries());
@@ -114,7 +113,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   /** The supervisor of these shards has stopped. Arrives after all of its events. */
   record ShardsStopped(int call) implements Command {}
 
-  private record ShardsAsk(NodeProtocol.Request request) implements Command {}
+  private record ShardsAsk(NodeProtocol.FromRun message) implements Command {}
 
   /** Only the time has changed. */
   enum Tick implements Command {
@@ -133,8 +132,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
     record Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) implements Effect {}
 
-    /** Says what the processes need and use, as in {@link NodeProtocol.Use}. */
-    record Use(int stage, int seenOffer, Demand.Work work, Set<String> used, Map<String, String> leftOut) implements Effect {}
+    /** Says what the processes need and use. */
+    record Use(NodeProtocol.Use request) implements Effect {}
 
     /** Starts the supervisor of the shards for a call. {@code node}: that of the process that has called. */
     record Serve(int number, JobProtocol.ShardCall call, String node) implements Effect {}
@@ -157,7 +156,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
 
   /** Creates the supervisor, which starts or continues the job at once. {@code observer} is called by it, and must not block. */
   public static Behavior<TrainingSupervisor.Command> create(
-      Setup setup, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
+      Setup setup, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     Behavior<Command> supervisor =
         Behaviors.setup(context -> Behaviors.withTimers(timers -> new JobSupervisor(context, timers, setup, nodes, observer)));
     return Behaviors.transformMessages(TrainingSupervisor.Command.class, supervisor, all -> all.matchAny(FromScheduler::new));
@@ -169,8 +168,8 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   }
 
   private Behavior<Command> onCommand(Command command) {
-    if (command instanceof ShardsAsk(NodeProtocol.Request request)) {
-      forward(request);
+    if (command instanceof ShardsAsk(NodeProtocol.FromRun message)) {
+      forward(message);
       return this;
     }
     leader.on(command, Duration.ofNanos(System.nanoTime())).forEach(this::perform);
@@ -195,11 +194,9 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       }
       case Effect.Unwatch(int attempt) -> getContext().unwatch(Objects.requireNonNull(watched.remove(attempt)));
       case Effect.Tell(ActorRef<JobProtocol.Command> host, JobProtocol.Command command) -> send(host, command);
-      case Effect.Use use -> {
+      case Effect.Use(NodeProtocol.Use request) -> {
         served = null;
-        nodes.tell(
-            new NodeProtocol.Use(
-                setup.run, setup.directory.toString(), use.stage, use.seenOffer, use.work, use.used, use.leftOut, nodeAnswers));
+        toNodes(request);
       }
       case Effect.Serve serve -> serve(serve);
       case Effect.ToShards(NodeProtocol.Answer answer) -> shardAnswers.tell(answer);
@@ -211,7 +208,7 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
       case Action.RELEASE -> {
         Optional.ofNullable(served).ifPresent(shards -> getContext().stop(shards.supervisor));
         served = null;
-        nodes.tell(new NodeProtocol.Release(setup.run));
+        toNodes(new NodeProtocol.Release());
       }
     }
   }
@@ -237,19 +234,21 @@ public final class JobSupervisor extends AbstractBehavior<JobSupervisor.Command>
   }
 
   /** Passes a request of the shards to the directory of nodes, as one of the run. The run keeps its nodes between their epochs. */
-  private void forward(NodeProtocol.Request request) {
-    if (served == null || !served.name.equals(request.run())) {
+  private void forward(NodeProtocol.FromRun message) {
+    if (served == null || !served.name.equals(message.run())) {
       return;
     }
-    switch (request) {
-      case NodeProtocol.Reserve reserve -> {
-        shardAnswers = reserve.replyTo();
-        nodes.tell(new NodeProtocol.Reserve(setup.run, setup.directory.toString(), served.work, nodeAnswers));
+    switch (message.request()) {
+      case NodeProtocol.Reserve _ -> {
+        shardAnswers = message.replyTo();
+        toNodes(new NodeProtocol.Reserve(served.work));
       }
-      case NodeProtocol.TestWriting test ->
-          nodes.tell(new NodeProtocol.TestWriting(setup.run, setup.directory.toString(), test.failure(), nodeAnswers));
-      case NodeProtocol.Waited waited -> nodes.tell(new NodeProtocol.Waited(setup.run, waited.seconds(), waited.waited()));
-      case NodeProtocol.Release _, NodeProtocol.Use _ -> {}
+      case NodeProtocol.Release _ -> {}
+      default -> toNodes(message.request());
     }
+  }
+
+  private void toNodes(NodeProtocol.Request request) {
+    nodes.tell(new NodeProtocol.FromRun(setup.run, setup.directory.toString(), request, nodeAnswers));
   }
 }

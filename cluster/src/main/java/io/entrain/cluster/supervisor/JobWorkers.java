@@ -53,7 +53,7 @@ final class JobWorkers {
   private boolean divided;
   private NodeProtocol.@Nullable Offer offer;
   private int seenOffer;
-  private Effect.@Nullable Use requested;
+  private NodeProtocol.@Nullable Use requested;
 
   JobWorkers(Consumer<Effect> effects) {
     this.effects = effects;
@@ -230,10 +230,10 @@ final class JobWorkers {
     String firstNode = first == null ? "" : first.node.name();
     // With nodes left out, the cluster may never have the fixed number again.
     Demand.Work work = divided || !leftOut.isEmpty() ? Demand.Work.ofTasks(wanted, firstNode) : Demand.Work.ofProcess(firstNode);
-    Effect.Use use = new Effect.Use(stage, seenOffer, work, used, Map.copyOf(leftOut));
+    NodeProtocol.Use use = new NodeProtocol.Use(stage, seenOffer, work, used, Map.copyOf(leftOut));
     if (!use.equals(requested)) {
       requested = use;
-      effects.accept(use);
+      effects.accept(new Effect.Use(use));
     }
   }
 

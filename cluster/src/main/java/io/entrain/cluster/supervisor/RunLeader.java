@@ -17,7 +17,6 @@ import io.entrain.cluster.supervisor.JournalActor.Origin;
 import io.entrain.cluster.supervisor.RunPhase.InEpoch;
 import io.entrain.cluster.supervisor.RunPhase.NoEpoch;
 import io.entrain.cluster.supervisor.TrainingSupervisor.Effect;
-import io.entrain.cluster.supervisor.TrainingSupervisor.NodeRequest;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.training.LearningWarnings;
 import io.entrain.training.LoopSummary;
@@ -132,6 +131,10 @@ final class RunLeader {
     effects.add(new Effect.ToEpoch(command));
   }
 
+  private void toNodes(NodeProtocol.Request request) {
+    effects.add(new Effect.ToNodes(request));
+  }
+
   private boolean isTraining() {
     return phase instanceof RunPhase.Training;
   }
@@ -197,7 +200,7 @@ final class RunLeader {
       case STOPPING -> finish();
       default -> {
         phase = new RunPhase.Reserving(next);
-        effects.add(NodeRequest.RESERVE);
+        toNodes(new NodeProtocol.Reserve(null));
       }
     }
   }
@@ -289,7 +292,7 @@ final class RunLeader {
     if (training.epoch().kind() == EpochKind.TRAINING) {
       earlyCheckpoint.loopCompleted();
       report(new TrainingEvent.LoopCompleted(summary));
-      effects.add(new Effect.ReportWaits(seconds, completed.waited()));
+      toNodes(new NodeProtocol.Waited(seconds, completed.waited()));
     }
     warnings.after(run, summary, completed.shards(), config).forEach(warning -> report(new TrainingEvent.Warned(warning, Cause.INPUT)));
     toJournal(new JournalActor.RecordLoop(training.epoch().epoch(), summary, completed.times(), nextStep()));
@@ -404,7 +407,7 @@ final class RunLeader {
     } else if (cause.kind() == FailureKind.STORAGE_REFUSED) {
       closeEpoch(cause.message());
       phase = new RunPhase.TestingNodes(cause);
-      effects.add(new Effect.TestWriting(cause));
+      toNodes(new NodeProtocol.TestWriting(cause));
     } else if (!cause.kind().retried()) {
       recordFailure(cause);
     } else if (phase == NoEpoch.WAITING) {
@@ -477,7 +480,7 @@ final class RunLeader {
   /** Releases the nodes of the current epoch, whose actor has stopped or was told to. */
   private void releaseNodes() {
     if (phase instanceof InEpoch || phase instanceof RunPhase.Reserving) {
-      effects.add(NodeRequest.RELEASE);
+      toNodes(new NodeProtocol.Release());
       phase = NoEpoch.IDLE;
     }
   }

@@ -31,7 +31,7 @@ record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint foot
    * @throws ConfigException if the parameters of the directory cannot be used
    */
   static ShardWork of(
-      JobProtocol.ShardCall call, String name, JobSupervisor.Setup job, ActorRef<NodeProtocol.Request> nodes,
+      JobProtocol.ShardCall call, String name, JobSupervisor.Setup job, ActorRef<NodeProtocol.FromRun> nodes,
       Consumer<TrainingEvent> observer) {
     Path directory = Path.of(call.directory());
     VisibilityTimeout.SHARED.waitUntil(() -> Files.exists(directory.resolve(ParameterSnapshot.FILE_NAME)));

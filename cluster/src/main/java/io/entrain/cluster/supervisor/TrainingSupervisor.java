@@ -15,7 +15,6 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.operation.OperationKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +25,7 @@ import java.util.function.Consumer;
  */
 public final class TrainingSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor.Command> {
   private final RunSetup setup;
-  private final ActorRef<NodeProtocol.Request> nodes;
+  private final ActorRef<NodeProtocol.FromRun> nodes;
   private final Consumer<TrainingEvent> observer;
   private final TimerScheduler<Command> timers;
   private final ActorRef<JournalActor.Command> journal;
@@ -39,7 +38,7 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       RunSetup setup,
-      ActorRef<NodeProtocol.Request> nodes,
+      ActorRef<NodeProtocol.FromRun> nodes,
       Consumer<TrainingEvent> observer) {
     super(context);
     context.setLoggerName(TrainingSupervisor.class);
@@ -98,19 +97,10 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
     /** Sends a command to the current epoch. */
     record ToEpoch(EpochActor.Command command) implements Effect {}
 
-    /** Asks the directory of nodes whether the failure to write files is the fault of single nodes. */
-    record TestWriting(Failure failure) implements Effect {}
-
-    /** Tells the directory of nodes for whom the nodes have waited. */
-    record ReportWaits(double seconds, Map<String, Double> waited) implements Effect {}
+    record ToNodes(NodeProtocol.Request request) implements Effect {}
 
     /** Sends {@link Recover} after this time. It replaces an earlier one that has not been sent yet. */
     record RecoverAfter(Duration time) implements Effect {}
-  }
-
-  /** Requests to the directory of nodes. */
-  enum NodeRequest implements Effect {
-    RESERVE, RELEASE
   }
 
   /**
@@ -120,12 +110,12 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
    * @param nodes directory of the nodes that can hold shards
    * @param observer receives all events of the run
    */
-  public static Behavior<Command> create(RunSetup setup, ActorRef<NodeProtocol.Request> nodes, ActorRef<TrainingEvent> observer) {
+  public static Behavior<Command> create(RunSetup setup, ActorRef<NodeProtocol.FromRun> nodes, ActorRef<TrainingEvent> observer) {
     return reportingTo(setup, nodes, observer::tell);
   }
 
   /** Like {@link #create}. {@code observer} is called by the supervisor, and must not block. */
-  public static Behavior<Command> reportingTo(RunSetup setup, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
+  public static Behavior<Command> reportingTo(RunSetup setup, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new TrainingSupervisor(context, timers, setup, nodes, observer)));
   }
@@ -141,13 +131,10 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
       case Effect.Report(TrainingEvent event) -> observer.accept(event);
       case Effect.ToJournal(JournalActor.Command command) -> journal.tell(command);
       case Effect.ToEpoch(EpochActor.Command command) -> epoch.tell(command);
-      case Effect.TestWriting(Failure failure) ->
-          nodes.tell(new NodeProtocol.TestWriting(setup.run(), setup.directory().toString(), failure, nodeAnswers));
-      case Effect.ReportWaits loop -> nodes.tell(new NodeProtocol.Waited(setup.run(), loop.seconds(), loop.waited()));
+      case Effect.ToNodes(NodeProtocol.Request request) ->
+          nodes.tell(new NodeProtocol.FromRun(setup.run(), setup.directory().toString(), request, nodeAnswers));
       case Effect.OpenEpoch(EpochOrder order, List<Member> members) -> openEpoch(order, members);
       case Effect.RecoverAfter(Duration time) -> timers.startSingleTimer(Recover.RECOVER, time);
-      case NodeRequest.RESERVE -> nodes.tell(new NodeProtocol.Reserve(setup.run(), setup.directory().toString(), nodeAnswers));
-      case NodeRequest.RELEASE -> nodes.tell(new NodeProtocol.Release(setup.run()));
     }
   }
 

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor.Command> {
   private final Setup setup;
-  private final ActorRef<NodeProtocol.Request> nodes;
+  private final ActorRef<NodeProtocol.FromRun> nodes;
   private final Consumer<TrainingEvent> observer;
   private final ActorRef<NodeProtocol.Answer> nodeAnswers;
   private final ActorRef<EpochActor.Event> epochEvents;
@@ -42,7 +42,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
   record Setup(String name, JobProtocol.Simulate trials, String parametersDigest, Footprint footprint) {}
 
   private TrialSupervisor(
-      ActorContext<TrainingSupervisor.Command> context, Setup setup, ActorRef<NodeProtocol.Request> nodes,
+      ActorContext<TrainingSupervisor.Command> context, Setup setup, ActorRef<NodeProtocol.FromRun> nodes,
       Consumer<TrainingEvent> observer) {
     super(context);
     this.setup = setup;
@@ -54,7 +54,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     reserve();
   }
 
-  static Behavior<TrainingSupervisor.Command> create(Setup setup, ActorRef<NodeProtocol.Request> nodes, Consumer<TrainingEvent> observer) {
+  static Behavior<TrainingSupervisor.Command> create(Setup setup, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     return Behaviors.setup(context -> new TrialSupervisor(context, setup, nodes, observer));
   }
 
@@ -69,7 +69,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
 
   private void reserve() {
     epochs++;
-    nodes.tell(new NodeProtocol.Reserve(setup.name, setup.trials.directory(), nodeAnswers));
+    nodes.tell(new NodeProtocol.FromRun(setup.name, setup.trials.directory(), new NodeProtocol.Reserve(null), nodeAnswers));
   }
 
   private Behavior<TrainingSupervisor.Command> onNodes(NodeProtocol.Answer answer) {

@@ -145,7 +145,7 @@ class NodeAllocationTest {
     directory.on(new NodeDirectory.Drain("n1", null));
     assertThat(directory.answers(RUN)).containsExactly(new NodeProtocol.Changed("n1 is being drained", Cause.PREEMPTED));
     assertThat(directory.take(Effect.Dismiss.class)).isEmpty();
-    directory.on(new NodeProtocol.Release(RUN));
+    directory.request(RUN, new NodeProtocol.Release());
     directory.pass(SECOND);
     assertThat(directory.take(Effect.Dismiss.class)).extracting(dismissal -> dismissal.node().name()).containsExactly("n1");
   }
@@ -184,15 +184,15 @@ class NodeAllocationTest {
   @CsvSource({"'', false", "n1, true", "n0 n1, false"})
   void shouldRepeatARunThatCouldNotWriteOnlyIfSingleNodesAreAtFault(String readOnly, boolean repeated) {
     grant("n0", "n1");
-    directory.on(new NodeProtocol.Release(RUN));
+    directory.request(RUN, new NodeProtocol.Release());
     directory.readings = (node, _) -> readOnly.contains(node) ? READ_ONLY : SimulatedDirectory.FOUND;
-    directory.on(new NodeProtocol.TestWriting(RUN, "/root/run", DENIED, null));
+    directory.request(RUN, new NodeProtocol.TestWriting(DENIED));
     assertThat(directory.answers(RUN))
         .containsExactly(repeated ? new NodeProtocol.LeftOut(DENIED.message()) : new NodeProtocol.Unusable(DENIED));
   }
 
   private void loops(int count, Map<String, Double> waited) {
-    IntStream.range(0, count).forEach(_ -> directory.on(new NodeProtocol.Waited(RUN, 1, waited)));
+    IntStream.range(0, count).forEach(_ -> directory.request(RUN, new NodeProtocol.Waited(1, waited)));
     directory.pass(SECOND);
   }
 
@@ -231,7 +231,7 @@ class NodeAllocationTest {
 
   /** Says what a job uses, and returns the last offer that follows; null if there is none. */
   private NodeProtocol.Offer use(String run, NodeProtocol.Offer seen, Demand.Work work, String... used) {
-    directory.on(new NodeProtocol.Use(run, "/root/" + run, 0, seen == null ? 0 : seen.number(), work, Set.of(used), Map.of(), null));
+    directory.request(run, new NodeProtocol.Use(0, seen == null ? 0 : seen.number(), work, Set.of(used), Map.of()));
     return lastOffer(run);
   }
 
@@ -289,7 +289,7 @@ class NodeAllocationTest {
     NodeProtocol.Offer offer = use("later", null, Demand.Work.ofProcess(""));
     assertThat(offer.nodes()).extracting(Member::name).containsExactly("n2");
     use("later", offer, Demand.Work.ofProcess("n2"), "n2");
-    directory.on(new NodeProtocol.Release(RUN));
+    directory.request(RUN, new NodeProtocol.Release());
     assertThat(directory.answers("later")).isEmpty();
   }
 
@@ -297,7 +297,7 @@ class NodeAllocationTest {
   void shouldFailAJobThatHasLeftOutAllNodes() {
     directory.join("n1");
     directory.want(job(RUN, 0));
-    directory.on(new NodeProtocol.Use(RUN, "/root/run", 0, 0, Demand.Work.ofTasks(1, ""), Set.of(), Map.of("n1", "it fails"), null));
+    directory.request(RUN, new NodeProtocol.Use(0, 0, Demand.Work.ofTasks(1, ""), Set.of(), Map.of("n1", "it fails")));
     assertThat(directory.answers(RUN))
         .containsExactly(new NodeProtocol.Unusable(new Failure(FailureKind.BAD_INPUT, "n1 is left out: it fails", null)));
   }

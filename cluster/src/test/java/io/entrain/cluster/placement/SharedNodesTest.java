@@ -220,7 +220,7 @@ class SharedNodesTest {
     run.held.clear();
     run.told = false;
     run.asking = false;
-    directory.on(new NodeProtocol.Release(run.id()));
+    directory.request(run.id(), new NodeProtocol.Release());
   }
 
   /** Ends the epoch of a run, and begins the next one unless it is paused. */

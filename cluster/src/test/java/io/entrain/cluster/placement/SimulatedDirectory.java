@@ -92,7 +92,11 @@ public final class SimulatedDirectory {
   }
 
   void reserve(String run) {
-    on(new NodeProtocol.Reserve(run, ROOT + "/" + run, null));
+    request(run, new NodeProtocol.Reserve(null));
+  }
+
+  public void request(String run, NodeProtocol.Request request) {
+    on(new NodeProtocol.FromRun(run, ROOT + "/" + run, request, null));
   }
 
   void pass(Duration time) {

@@ -133,7 +133,8 @@ class JobLeaderTest extends LedJob {
     train();
     assertThat(reserved(NODE, OTHER)).containsExactly(new Effect.ToShards(new NodeProtocol.Reserved(List.of(NODE, OTHER))));
     on(new JobSupervisor.FromShards(1, new TrainingEvent.Ended(RunState.COMPLETED)));
-    assertThat(on(new JobSupervisor.ShardsStopped(1))).containsExactly(new Effect.Tell(host, new JobProtocol.Done()), use);
+    assertThat(on(new JobSupervisor.ShardsStopped(1)))
+        .containsExactly(new Effect.Tell(host, new JobProtocol.Done()), new Effect.Use(use));
     assertThat(use.work()).isEqualTo(Demand.Work.ofProcess("n1"));
     assertThat(use.used()).containsExactly("n1");
   }

@@ -215,11 +215,11 @@ class JobWorkersTest extends LedJob {
   @Test
   void shouldKeepAnIdleProcessForTheNextStepButGiveItsNodeBack() {
     runTasks(TaskKind.SESSIONS, 2);
-    assertThat(completeTask(2, 1)).containsExactly(use);
+    assertThat(completeTask(2, 1)).containsExactly(new Effect.Use(use));
     assertThat(use.used()).containsExactly("n1");
     assertThat(use.work().maxNodes()).isOne();
     assertThat(completeTask(1, 0)).containsExactly(new Effect.Tell(host, new JobProtocol.Done()));
-    assertThat(askForTasks(1, TaskKind.PARTS, 3)).containsExactly(use);
+    assertThat(askForTasks(1, TaskKind.PARTS, 3)).containsExactly(new Effect.Use(use));
     assertThat(offer(NODE, OTHER)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")))
         .noneMatch(Effect.Start.class::isInstance);
   }

@@ -56,7 +56,7 @@ abstract class LedJob {
   SubmittedRun run;
   JobLeader leader;
   int attempt;
-  Effect.Use use;
+  NodeProtocol.Use use;
   int offers;
   Duration now = Duration.ZERO;
 
@@ -76,7 +76,7 @@ abstract class LedJob {
 
   List<Effect> on(JobSupervisor.Command command) {
     List<Effect> effects = leader.on(command, now);
-    effects.stream().filter(Effect.Use.class::isInstance).forEach(effect -> use = (Effect.Use) effect);
+    effects.stream().filter(Effect.Use.class::isInstance).forEach(effect -> use = ((Effect.Use) effect).request());
     return effects;
   }
 

@@ -13,7 +13,6 @@ import io.entrain.cluster.run.RunStateException;
 import io.entrain.cluster.run.operation.OperationKind;
 import io.entrain.cluster.supervisor.JournalActor.Origin;
 import io.entrain.cluster.supervisor.TrainingSupervisor.Effect;
-import io.entrain.cluster.supervisor.TrainingSupervisor.NodeRequest;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.checkpoint.CheckpointId;
 import io.entrain.training.checkpoint.ExperimentDigest;
@@ -171,14 +170,15 @@ final class SimulatedRun {
         timer.clear();
         timer.add(() -> deliver(TrainingSupervisor.Recover.RECOVER));
       }
-      case Effect.ReportWaits _ -> {}
-      case Effect.TestWriting(Failure failure) -> {
+      case Effect.ToNodes(NodeProtocol.Use use) -> throw new AssertionError(use);
+      case Effect.ToNodes(NodeProtocol.Waited _) -> {}
+      case Effect.ToNodes(NodeProtocol.TestWriting(Failure failure)) -> {
         require(epoch == null || epoch.closed, "nothing may be written while the nodes are tested");
         require(!handedOver, "a node that hands over must not wait for others, which may wait for its end");
         fromNodes.clear();
         answerOfNodes(chance(0.9) ? new NodeProtocol.LeftOut("b cannot write") : new NodeProtocol.Unusable(failure));
       }
-      case NodeRequest.RESERVE -> {
+      case Effect.ToNodes(NodeProtocol.Reserve _) -> {
         nodesReserved = true;
         fromNodes.clear();
         if (chance(0.2)) {
@@ -189,7 +189,7 @@ final class SimulatedRun {
           answerOfNodes(new NodeProtocol.Changed("c joined", Cause.PROGRESS));
         }
       }
-      case NodeRequest.RELEASE -> nodesReserved = false;
+      case Effect.ToNodes(NodeProtocol.Release _) -> nodesReserved = false;
     }
   }
 

@@ -83,9 +83,9 @@ class TaskSchedulingTest {
 
     void perform(Effect effect) {
       switch (effect) {
-        case Effect.Use use -> send("from " + id, () -> {
+        case Effect.Use(NodeProtocol.Use use) -> send("from " + id, () -> {
           if (active.containsKey(id)) {
-            directory.on(new NodeProtocol.Use(id, id, use.stage(), use.seenOffer(), use.work(), use.used(), use.leftOut(), null));
+            directory.request(id, use);
           }
         });
         case Effect.Start(int number, Member node, boolean _) -> {
