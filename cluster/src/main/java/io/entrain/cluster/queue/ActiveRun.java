@@ -44,7 +44,6 @@ final class ActiveRun {
   private final ActorRef<TrainingSupervisor.Command> supervisor;
   private RunState state = RunState.QUEUED;
   private List<NodeShare> shares = List.of();
-  private String waitingFor = "";
   private boolean ended;
 
   ActiveRun(
@@ -111,16 +110,11 @@ final class ActiveRun {
   void onEvent(TrainingEvent event) {
     switch (event) {
       case TrainingEvent.LoopCompleted(var summary) -> onLoop(LoopView.of(summary));
-      case TrainingEvent.JobTrained(LoopView loop) -> onLoop(loop);
       case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
       case TrainingEvent.TrialRecorded _ -> {} // concerns only the job
       case TrainingEvent.StepCompleted _ -> queue.progressed(entry);
       case TrainingEvent.JobAdvanced(JobProgress progress) -> queue.advanced(entry, progress);
-      case TrainingEvent.JobStarted(String what, String node) -> {
-        shares = List.of();
-        waitFor("");
-        event(Kind.STARTED, Cause.PROGRESS, what + " has started on " + node);
-      }
+      case TrainingEvent.JobStarted(String what, String node) -> onStarted(List.of(), what + " has started on " + node);
       case TrainingEvent.LoopRepeated(int loop) -> event(Kind.REPEATED, Cause.PROGRESS, "loop " + loop + " repeated: equal");
       case TrainingEvent.CheckpointSaved(int loop) -> {
         queue.recordStatus(entry);
@@ -135,16 +129,11 @@ final class ActiveRun {
       }
       case TrainingEvent.StoppedEarly(String why) -> event(Kind.STOPPED_EARLY, Cause.PROGRESS, why);
       case TrainingEvent.Initialised(InitReport report) -> event(Kind.INITIALISED, Cause.PROGRESS, text(report));
-      case TrainingEvent.EpochStarted(long epoch, List<NodeShare> nodes) -> {
-        shares = nodes;
-        waitFor("");
-        event(Kind.STARTED, Cause.PROGRESS, "epoch " + epoch + " on " + text(nodes));
-      }
+      case TrainingEvent.EpochStarted(long epoch, List<NodeShare> nodes) -> onStarted(nodes, "epoch " + epoch + " on " + text(nodes));
       case TrainingEvent.Waiting(String reason, Cause cause) -> {
-        if (!reason.equals(waitingFor)) {
+        if (queue.waits().report(entry.id().value(), reason)) {
           event(Kind.WAITING, cause, reason);
         }
-        waitFor(reason);
       }
       case TrainingEvent.Recovering(Failure failure, var after) -> {
         shares = List.of();
@@ -167,15 +156,16 @@ final class ActiveRun {
     }
   }
 
+  private void onStarted(List<NodeShare> nodes, String text) {
+    shares = nodes;
+    queue.waits().report(entry.id().value(), "");
+    event(Kind.STARTED, Cause.PROGRESS, text);
+  }
+
   private void onLoop(LoopView loop) {
     queue.completed(entry, loop);
     queue.progressed(entry);
     events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
-  }
-
-  private void waitFor(String reason) {
-    waitingFor = reason;
-    queue.waits().report(entry.id().value(), reason);
   }
 
   private void onFailure(Failure failure) {

@@ -405,7 +405,7 @@ final class RunQueue {
         id, directory, loaded, CheckpointStore.shared(directory, loaded.experiment().digest()), settings.retries(), opener,
         PluginLoader.ofSourcesIn(settings.plugins()), () -> EventLog.digests(directory, id),
         Footprint.withInitialisation(loaded, directory, entry.request().options().initTasks()));
-    return TrainingSupervisor.reportingTo(setup, nodes, observer);
+    return TrainingSupervisor.create(setup, nodes, observer);
   }
 
   /**

@@ -24,9 +24,10 @@ final class RunWaits {
     return wait == null ? reported.getOrDefault(run, "") : wait.text();
   }
 
-  /** Sets the reason that the supervisor of a run gives; empty: none. */
-  void report(String run, String reason) {
-    reported.compute(run, (_, _) -> reason.isEmpty() ? null : reason);
+  /** Sets the reason that the supervisor of a run gives; empty: none. Returns whether a reason is new. */
+  boolean report(String run, String reason) {
+    String before = reason.isEmpty() ? reported.remove(run) : reported.put(run, reason);
+    return !reason.equals(before);
   }
 
   /** Replaces the reasons of the scheduler. Returns the ordinary waits that begin. */

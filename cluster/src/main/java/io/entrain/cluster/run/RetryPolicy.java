@@ -18,6 +18,9 @@ public record RetryPolicy(Duration firstWait, double factor, Duration maxWait, D
   public static final RetryPolicy DEFAULT =
       new RetryPolicy(Duration.ofSeconds(10), 2, Duration.ofMinutes(2), Duration.ofMinutes(10), 0.1, 10);
 
+  /** Time between two attempts to enter a directory that another process is working in. These attempts are not counted. */
+  public static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
+
   /**
    * @throws ConfigException if a value is out of range
    */

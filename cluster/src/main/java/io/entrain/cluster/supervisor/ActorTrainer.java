@@ -113,11 +113,10 @@ public final class ActorTrainer {
       RunSetup setup, NodeFacts facts, NodeHardware hardware, ShardOpener opener, BlockingQueue<TrainingEvent> events) {
     return Behaviors.setup(
         context -> {
-          ActorRef<TrainingEvent> observer = context.spawn(enqueue(events), "observer");
           ActorRef<ShardProtocol.Order> manager = context.spawn(NodeManager.create(facts, hardware, opener, null, () -> {}), "node");
           var nodes = context.spawn(SingleNodeDirectory.create(new Member(facts, manager)), "nodes");
           ActorRef<TrainingSupervisor.Command> supervisor =
-              context.spawn(TrainingSupervisor.create(setup, nodes, observer), "supervisor");
+              context.spawn(TrainingSupervisor.create(setup, nodes, events::add), "supervisor");
           context.watch(supervisor);
           return Behaviors.receive(TrainingSupervisor.Command.class)
               .onAnyMessage(
@@ -128,18 +127,10 @@ public final class ActorTrainer {
               .onSignal(
                   Terminated.class,
                   _ -> {
-                    observer.tell(new TrainingEvent.Failed(new Failure(FailureKind.DEFECT, "the supervisor stopped unexpectedly", null)));
+                    events.add(new TrainingEvent.Failed(new Failure(FailureKind.DEFECT, "the supervisor stopped unexpectedly", null)));
                     return Behaviors.same();
                   })
               .build();
-        });
-  }
-
-  private static Behavior<TrainingEvent> enqueue(BlockingQueue<TrainingEvent> queue) {
-    return Behaviors.receiveMessage(
-        message -> {
-          queue.add(message);
-          return Behaviors.same();
         });
   }
 
@@ -169,10 +160,7 @@ public final class ActorTrainer {
           return summaries;
         }
         case TrainingEvent.Failed(Failure failure) -> throw thrown(failure);
-        case null -> {}
-        case TrainingEvent.EpochStarted _, TrainingEvent.Initialised _, TrainingEvent.Waiting _, TrainingEvent.StepCompleted _ -> {}
-        case TrainingEvent.StateChanged _, TrainingEvent.Answered _, TrainingEvent.LoopRepeated _, TrainingEvent.JobAdvanced _ -> {}
-        case TrainingEvent.JobStarted _, TrainingEvent.Printed _, TrainingEvent.JobTrained _, TrainingEvent.TrialRecorded _ -> {}
+        case null, default -> {}
       }
     }
   }

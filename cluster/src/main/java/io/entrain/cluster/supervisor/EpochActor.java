@@ -118,14 +118,19 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
   public record EpochFailed(long epoch, Failure failure) implements Event {}
 
   /**
-   * Creates the actor of an epoch, which opens the shards at once.
+   * Starts the actor of an epoch, which opens the shards at once. If it stops unexpectedly, the supervisor gets {@link EpochFailed}.
    *
    * @param order the order for the first node; those for the other nodes are derived from it
    * @param members nodes of the epoch, in the order of {@code order.nodes()}
    */
-  public static Behavior<Command> create(EpochOrder order, List<Member> members, ActorRef<Event> supervisor) {
-    return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new EpochActor(context, timers, order, members, supervisor)));
+  static ActorRef<Command> spawn(ActorContext<TrainingSupervisor.Command> parent, EpochOrder order, List<Member> members) {
+    ActorRef<Event> supervisor = parent.messageAdapter(Event.class, TrainingSupervisor.FromEpoch::new);
+    ActorRef<Command> epoch = parent.spawn(
+        Behaviors.setup(context -> Behaviors.withTimers(timers -> new EpochActor(context, timers, order, members, supervisor))),
+        "epoch-" + order.epoch());
+    Failure stopped = Failure.loss("the epoch stopped unexpectedly");
+    parent.watchWith(epoch, new TrainingSupervisor.FromEpoch(new EpochFailed(order.epoch(), stopped)));
+    return epoch;
   }
 
   @Override

@@ -17,7 +17,6 @@ import io.entrain.cluster.supervisor.JobSupervisor.Action;
 import io.entrain.cluster.supervisor.JobSupervisor.Effect;
 import io.entrain.job.task.TaskKind;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.LoopView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,8 +165,7 @@ final class JobLeader {
       return;
     }
     if (command == RunCommand.RESUME) {
-      requests.answer(OperationKind.PAUSE, false, "the run was resumed before it had paused");
-      requests.answer(OperationKind.RESUME, true, "");
+      requests.answerResumed();
       return;
     }
     retryTime = null;
@@ -377,7 +375,7 @@ final class JobLeader {
         }
         if (serving.call instanceof JobProtocol.Train train && train.shown()) {
           run.completed(summary.loop());
-          report(new TrainingEvent.JobTrained(LoopView.of(summary)));
+          report(event);
         }
       }
       case TrainingEvent.CheckpointSaved(int loop) -> {
@@ -420,7 +418,7 @@ final class JobLeader {
     release();
     if (failure.kind() == FailureKind.OCCUPIED) {
       report(new TrainingEvent.Waiting(failure.message(), failure.kind().cause()));
-      retryTime = now.plus(TaskQueue.OCCUPIED_WAIT);
+      retryTime = now.plus(RetryPolicy.OCCUPIED_WAIT);
     } else if (!failure.kind().retried()) {
       fail(failure);
     } else if (retries.failed(now) instanceof RetryBudget.Decision.Retry(Duration after)) {

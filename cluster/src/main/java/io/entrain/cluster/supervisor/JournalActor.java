@@ -20,7 +20,6 @@ import io.entrain.training.checkpoint.CheckpointId;
 import io.entrain.training.checkpoint.CheckpointPart;
 import io.entrain.training.checkpoint.ExperimentDigest;
 import io.entrain.training.checkpoint.TaskCorrelations;
-import io.entrain.training.initialisation.InitReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -111,25 +110,17 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
   /** Run this loop next. Loop 0 is the initial pass. */
   record Next(PlannedLoop loop, TaskCorrelations correlations) implements Event {}
 
-  /** Training ends before the last loop because it no longer improves. */
-  record StoppedEarly(String why) implements Event {}
-
   record SaveRequested(CheckpointId id) implements Event {}
 
-  /** The loop was completed before. It has given the same weights again. */
-  record Repeated(int loop) implements Event {}
-
   record Saved(int loop) implements Event {}
-
-  /** The data directory is initialised. */
-  record Initialised(InitReport report) implements Event {}
 
   /** Everything is saved, as {@link NextStep#HOLD} requires. The epoch can be closed. */
   enum Held implements Event {
     HELD
   }
 
-  record Warning(String message) implements Event {}
+  /** An event that only concerns those who watch the run. */
+  record Reported(TrainingEvent event) implements Event {}
 
   /** The state of the run has changed and is on disk. */
   record Changed(RunState state, Origin origin) implements Event {}

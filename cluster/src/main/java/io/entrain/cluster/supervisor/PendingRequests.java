@@ -29,6 +29,12 @@ final class PendingRequests {
         .forEach(operation -> answer(operation, done, detail));
   }
 
+  /** Ends the operations that wait for a pause or for its end, because the run goes on. */
+  void answerResumed() {
+    answer(OperationKind.PAUSE, false, "the run was resumed before it had paused");
+    answer(OperationKind.RESUME, true, "");
+  }
+
   /** Ends one operation, unless it has ended already. */
   void refuse(String operation, String message) {
     answer(operation, false, message);

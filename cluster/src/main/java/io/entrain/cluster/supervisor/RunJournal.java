@@ -2,6 +2,7 @@ package io.entrain.cluster.supervisor;
 
 import io.entrain.cluster.protocol.EpochKind;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunCommand;
@@ -81,7 +82,7 @@ final class RunJournal implements AutoCloseable {
 
       @Override
       public void warn(String message) {
-        events.accept(new JournalActor.Warning(message));
+        report(new TrainingEvent.Warned(message, Cause.DISK));
       }
     };
     run = setup.opener().open(listener::warn);
@@ -122,6 +123,10 @@ final class RunJournal implements AutoCloseable {
     if (run.state() != reportedState) {
       reportChange(JournalActor.Origin.Progress.PROGRESS);
     }
+  }
+
+  private void report(TrainingEvent event) {
+    events.accept(new JournalActor.Reported(event));
   }
 
   private void reportChange(JournalActor.Origin origin) {
@@ -223,7 +228,7 @@ final class RunJournal implements AutoCloseable {
       training.append(summary, command.shards());
       run.completed(summary.loop());
       if (before != null) {
-        events.accept(new JournalActor.Repeated(summary.loop()));
+        report(new TrainingEvent.LoopRepeated(summary.loop()));
       }
     }
     unsavedLoop = summary;
@@ -289,7 +294,7 @@ final class RunJournal implements AutoCloseable {
       int tasks = run.record().options().initTasks();
       Provenance provenance = Provenance.of(InitSources.generated(tasks), null, null);
       InitReport report = initialisation.complete(tasks, parts, ProvenanceFile.writer(provenance, setup.directory()));
-      events.accept(new JournalActor.Initialised(report));
+      report(new TrainingEvent.Initialised(report));
       proceed(step == NextStep.END ? NextStep.END : NextStep.HOLD);
     } else if (complete != null) {
       LearnedFormat format =
@@ -343,7 +348,7 @@ final class RunJournal implements AutoCloseable {
       run.change(RunCommand.RESUME, "");
     }
     if (!earlyStop.isEmpty()) {
-      events.accept(new JournalActor.StoppedEarly(earlyStop));
+      report(new TrainingEvent.StoppedEarly(earlyStop));
     }
     closeCurve(); // A client may fetch the files as soon as the run is reported as completed.
     run.change(RunCommand.COMPLETE, earlyStop);

@@ -10,6 +10,7 @@ import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RetryBudget;
+import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.operation.OperationKind;
@@ -22,7 +23,6 @@ import io.entrain.training.LearningWarnings;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.PlannedLoop;
 import io.entrain.training.checkpoint.CheckpointId;
-import io.entrain.training.initialisation.InitReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,9 +36,6 @@ import java.util.Set;
  * thread-safe.
  */
 final class RunLeader {
-  /** Time between two attempts to take over a run that another process is working on. */
-  private static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
-
   private final RunSetup setup;
   private final ExperimentConfig config;
   private final List<Effect> effects = new ArrayList<>();
@@ -158,7 +155,6 @@ final class RunLeader {
           toEpoch(new EpochActor.Save(id));
         }
       }
-      case JournalActor.Repeated(int loop) -> report(new TrainingEvent.LoopRepeated(loop));
       case JournalActor.Saved(int loop) -> {
         savedLoop = loop;
         earlyCheckpoint.saved();
@@ -166,11 +162,9 @@ final class RunLeader {
         report(new TrainingEvent.CheckpointSaved(loop));
         requests.answer(OperationKind.CHECKPOINT, true, "checkpoint of loop " + loop);
       }
-      case JournalActor.Initialised(InitReport report) -> report(new TrainingEvent.Initialised(report));
-      case JournalActor.StoppedEarly(String why) -> report(new TrainingEvent.StoppedEarly(why));
       case JournalActor.Held _ when phase instanceof InEpoch -> onHeld();
       case JournalActor.Held _ -> {}
-      case JournalActor.Warning(String message) -> report(new TrainingEvent.Warned(message, Cause.DISK));
+      case JournalActor.Reported(TrainingEvent reported) -> report(reported);
       case JournalActor.Changed changed -> onChanged(changed);
       case JournalActor.ChangeRefused(String operation, String message) -> requests.refuse(operation, message);
       case JournalActor.Failed failed -> onJournalFailure(failed, now);
@@ -356,8 +350,7 @@ final class RunLeader {
       closeEpoch("the run is paused");
       pause();
     } else if (state == RunState.RUNNING && before == RunState.PAUSED) {
-      requests.answer(OperationKind.PAUSE, false, "the run was resumed before it had paused");
-      requests.answer(OperationKind.RESUME, true, "");
+      requests.answerResumed();
       if (!busy) {
         beginEpoch();
       }
@@ -399,7 +392,7 @@ final class RunLeader {
     } else if (cause.kind() == FailureKind.OCCUPIED) {
       closeEpoch(cause.message());
       report(new TrainingEvent.Waiting(cause.message(), cause.kind().cause()));
-      recoverAfter(OCCUPIED_WAIT);
+      recoverAfter(RetryPolicy.OCCUPIED_WAIT);
     } else if (phase instanceof RunPhase.TestingNodes) {
       warn(cause);
     } else if (cause.kind() == FailureKind.STORAGE_REFUSED && handingOver) {

@@ -39,7 +39,7 @@ record ShardWork(Behavior<TrainingSupervisor.Command> supervisor, Footprint foot
     String digest = loaded.experiment().digest();
     Footprint footprint = Footprint.of(loaded, directory, call instanceof JobProtocol.Train);
     Behavior<TrainingSupervisor.Command> supervisor = switch (call) {
-      case JobProtocol.Train train -> TrainingSupervisor.reportingTo(
+      case JobProtocol.Train train -> TrainingSupervisor.create(
           new RunSetup(
               name, directory, loaded, CheckpointStore.shared(directory, digest), job.retries(),
               warnings -> new CommandRun(directory, train.options(), job.node(), warnings), PluginLoader.ofSourcesIn(Optional.empty()),

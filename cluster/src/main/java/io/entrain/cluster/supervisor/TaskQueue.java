@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * monotonic clock. Not thread-safe.
  */
 final class TaskQueue {
-  /** Time between two attempts to enter a directory that another process is working in. */
-  static final Duration OCCUPIED_WAIT = Duration.ofSeconds(2);
   /** A task of a step hangs if it has taken this time, and also so many times as long as any that was completed. */
   static final Duration MIN_HANG_TIME = Duration.ofMinutes(1);
   static final int MIN_HANG_FACTOR = 10;
@@ -141,7 +139,7 @@ final class TaskQueue {
     if (failure.kind() != FailureKind.OCCUPIED) {
       return retry(ended.task(), failure, now);
     }
-    postpone(ended.task(), now.plus(OCCUPIED_WAIT));
+    postpone(ended.task(), now.plus(RetryPolicy.OCCUPIED_WAIT));
     if (occupied.add(ended.task())) {
       events.accept(new TrainingEvent.Waiting(failure.message(), failure.kind().cause()));
     }

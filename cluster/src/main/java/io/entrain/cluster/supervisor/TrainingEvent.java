@@ -6,7 +6,6 @@ import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.RunState;
 import io.entrain.training.LoopSummary;
-import io.entrain.training.LoopView;
 import io.entrain.training.initialisation.InitReport;
 import java.time.Duration;
 import java.util.List;
@@ -48,9 +47,6 @@ public sealed interface TrainingEvent {
 
   /** The job has printed a line. */
   record Printed(String line) implements TrainingEvent {}
-
-  /** The job has completed a loop. */
-  record JobTrained(LoopView loop) implements TrainingEvent {}
 
   /** The shards have recorded a trial for a job. {@code shards}: the first neuron of each. */
   record TrialRecorded(List<Integer> shards) implements TrainingEvent {}

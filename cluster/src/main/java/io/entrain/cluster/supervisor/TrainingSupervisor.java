@@ -11,7 +11,6 @@ import io.entrain.cluster.host.NodeManager;
 import io.entrain.cluster.placement.Member;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.EpochOrder;
-import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.operation.OperationKind;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +28,6 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
   private final Consumer<TrainingEvent> observer;
   private final TimerScheduler<Command> timers;
   private final ActorRef<JournalActor.Command> journal;
-  private final ActorRef<EpochActor.Event> epochEvents;
   private final ActorRef<NodeProtocol.Answer> nodeAnswers;
   private final RunLeader leader;
   private ActorRef<EpochActor.Command> epoch;
@@ -47,7 +45,6 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
     this.observer = observer;
     this.timers = timers;
     epoch = context.getSystem().ignoreRef();
-    epochEvents = context.messageAdapter(EpochActor.Event.class, FromEpoch::new);
     nodeAnswers = context.messageAdapter(NodeProtocol.Answer.class, FromNodes::new);
     journal =
         context.spawn(
@@ -108,14 +105,9 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
    * {@link TrainingEvent.Failed}.
    *
    * @param nodes directory of the nodes that can hold shards
-   * @param observer receives all events of the run
+   * @param observer receives all events of the run. It is called by the supervisor, and must not block
    */
-  public static Behavior<Command> create(RunSetup setup, ActorRef<NodeProtocol.FromRun> nodes, ActorRef<TrainingEvent> observer) {
-    return reportingTo(setup, nodes, observer::tell);
-  }
-
-  /** Like {@link #create}. {@code observer} is called by the supervisor, and must not block. */
-  public static Behavior<Command> reportingTo(RunSetup setup, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
+  public static Behavior<Command> create(RunSetup setup, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     return Behaviors.setup(
         context -> Behaviors.withTimers(timers -> new TrainingSupervisor(context, timers, setup, nodes, observer)));
   }
@@ -133,14 +125,8 @@ public final class TrainingSupervisor extends AbstractOnMessageBehavior<Training
       case Effect.ToEpoch(EpochActor.Command command) -> epoch.tell(command);
       case Effect.ToNodes(NodeProtocol.Request request) ->
           nodes.tell(new NodeProtocol.FromRun(setup.run(), setup.directory().toString(), request, nodeAnswers));
-      case Effect.OpenEpoch(EpochOrder order, List<Member> members) -> openEpoch(order, members);
+      case Effect.OpenEpoch(EpochOrder order, List<Member> members) -> epoch = EpochActor.spawn(getContext(), order, members);
       case Effect.RecoverAfter(Duration time) -> timers.startSingleTimer(Recover.RECOVER, time);
     }
-  }
-
-  private void openEpoch(EpochOrder order, List<Member> members) {
-    epoch = getContext().spawn(EpochActor.create(order, members, epochEvents), "epoch-" + order.epoch());
-    Failure stopped = Failure.loss("the epoch stopped unexpectedly");
-    getContext().watchWith(epoch, new FromEpoch(new EpochActor.EpochFailed(order.epoch(), stopped)));
   }
 }

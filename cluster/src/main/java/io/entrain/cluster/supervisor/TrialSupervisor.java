@@ -30,7 +30,6 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
   private final ActorRef<NodeProtocol.FromRun> nodes;
   private final Consumer<TrainingEvent> observer;
   private final ActorRef<NodeProtocol.Answer> nodeAnswers;
-  private final ActorRef<EpochActor.Event> epochEvents;
   private ActorRef<EpochActor.Command> epoch;
   private long epochs;
   private List<Member> members = List.of();
@@ -49,7 +48,6 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     this.nodes = nodes;
     this.observer = observer;
     nodeAnswers = context.messageAdapter(NodeProtocol.Answer.class, TrainingSupervisor.FromNodes::new);
-    epochEvents = context.messageAdapter(EpochActor.Event.class, TrainingSupervisor.FromEpoch::new);
     epoch = context.getSystem().ignoreRef();
     reserve();
   }
@@ -95,9 +93,7 @@ final class TrialSupervisor extends AbstractOnMessageBehavior<TrainingSupervisor
     EpochOrder order = new EpochOrder(
         setup.name, epochs, setup.trials.directory(), setup.parametersDigest, 0, placement.shares(), EpochKind.TRIALS, null,
         setup.trials.folder());
-    epoch = getContext().spawn(EpochActor.create(order, placement.holders(members), epochEvents), "epoch-" + epochs);
-    Failure stopped = Failure.loss("the epoch stopped unexpectedly");
-    getContext().watchWith(epoch, new TrainingSupervisor.FromEpoch(new EpochActor.EpochFailed(epochs, stopped)));
+    epoch = EpochActor.spawn(getContext(), order, placement.holders(members));
     observer.accept(new TrainingEvent.EpochStarted(epochs, placement.shares()));
     placement.notes().forEach(note -> observer.accept(new TrainingEvent.Warned(note, Cause.PROGRESS)));
   }

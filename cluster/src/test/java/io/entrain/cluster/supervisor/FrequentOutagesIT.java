@@ -82,7 +82,7 @@ class FrequentOutagesIT {
     List<TrainingEvent> events = new CopyOnWriteArrayList<>();
 
     var nodes = kit.spawn(SingleNodeDirectory.create(new Member(facts, manager)));
-    kit.createTestProbe().expectTerminated(kit.spawn(TrainingSupervisor.reportingTo(setup, nodes, events::add)), Duration.ofMinutes(2));
+    kit.createTestProbe().expectTerminated(kit.spawn(TrainingSupervisor.create(setup, nodes, events::add)), Duration.ofMinutes(2));
 
     assertThat(events).endsWith(new TrainingEvent.Ended(RunState.COMPLETED));
     assertThat(events).filteredOn(TrainingEvent.Recovering.class::isInstance).hasSizeGreaterThan(RETRIES.maxFailures());

@@ -101,7 +101,7 @@ class JobWorkersTest extends LedJob {
     for (int i = 0; i <= RetryPolicy.DEFAULT.maxFailures(); i++) {
       assertThat(call(new JobProtocol.TaskEnded(2, 1, "task1", false, new Failure(FailureKind.OCCUPIED, "is in use", null))))
           .noneMatch(Effect.Tell.class::isInstance);
-      assertThat(pass(TaskQueue.OCCUPIED_WAIT)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
+      assertThat(pass(RetryPolicy.OCCUPIED_WAIT)).contains(new Effect.Tell(otherHost, new JobProtocol.RunTask(1, 1, "")));
     }
   }
 

@@ -220,7 +220,7 @@ class JournalActorIT {
     List<Long> expected = SmallNetwork.digests(SmallNetwork.trainLocally(SmallNetwork.init(whole), 1));
     earlierDigests = Map.of(1, expected.getFirst());
     runAndRecord(begin(3));
-    assertThat(next(JournalActor.Repeated.class).loop()).isEqualTo(1);
+    assertThat(next(JournalActor.Reported.class).event()).isEqualTo(new TrainingEvent.LoopRepeated(1));
   }
 
   /** For example, because a machine has computed wrong numbers before or after the loss. */

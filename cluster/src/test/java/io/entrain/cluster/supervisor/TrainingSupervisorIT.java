@@ -95,7 +95,7 @@ class TrainingSupervisorIT {
     LoadedConfig loaded = ConfigLoader.loadOrDrawSeed(directory);
     CheckpointStore store = new CheckpointStore(directory, loaded.experiment().digest());
     RunSetup setup = new RunSetup("test", directory, loaded, store, retries(failures), record, PluginLoader.ofAnySource(), Map::of);
-    return kit.spawn(TrainingSupervisor.create(setup, nodes, observer.ref()));
+    return kit.spawn(TrainingSupervisor.create(setup, nodes, observer.ref()::tell));
   }
 
   private TrainingEvent next() {
