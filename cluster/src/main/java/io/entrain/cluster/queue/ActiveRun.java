@@ -112,7 +112,7 @@ final class ActiveRun {
       case TrainingEvent.LoopCompleted(var summary) -> onLoop(LoopView.of(summary));
       case TrainingEvent.Printed(String line) -> events.add(entry, directory, Kind.OUTPUT, Cause.PROGRESS, state, line, null);
       case TrainingEvent.TrialRecorded _ -> {} // concerns only the job
-      case TrainingEvent.StepCompleted _ -> queue.progressed(entry);
+      case TrainingEvent.StepCompleted _ -> queue.observed(entry).lastProgress = Instant.now();
       case TrainingEvent.JobAdvanced(JobProgress progress) -> queue.advanced(entry, progress);
       case TrainingEvent.JobStarted(String what, String node) -> onStarted(List.of(), what + " has started on " + node);
       case TrainingEvent.LoopRepeated(int loop) -> event(Kind.REPEATED, Cause.PROGRESS, "loop " + loop + " repeated: equal");
@@ -123,7 +123,7 @@ final class ActiveRun {
       case TrainingEvent.ProcessorsUsed(String reason) -> event(Kind.WARNING, Cause.PROGRESS, Backend.PROCESSORS_USED + reason);
       case TrainingEvent.Warned(String message, Cause cause) -> {
         if (cause == Cause.INPUT) {
-          queue.warned(entry, message);
+          queue.observed(entry).warning = message;
         }
         event(Kind.WARNING, cause, message);
       }
@@ -163,8 +163,9 @@ final class ActiveRun {
   }
 
   private void onLoop(LoopView loop) {
-    queue.completed(entry, loop);
-    queue.progressed(entry);
+    ObservedRun seen = queue.observed(entry);
+    seen.lastLoop = seen.lastLoop == null ? loop : loop.after(seen.lastLoop);
+    seen.lastProgress = Instant.now();
     events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
   }
 
@@ -189,7 +190,7 @@ final class ActiveRun {
   }
 
   private String describe(RunState now, Cause cause) {
-    return "the run is " + now + (cause == Cause.USER ? RunViews.by(queue.changedBy(entry)) : "");
+    return "the run is " + now + (cause == Cause.USER ? queue.changedBy(entry) : "");
   }
 
   private static Cause endCause(RunState end) {

@@ -12,6 +12,7 @@ import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
+import io.entrain.cluster.run.RunProgress;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.run.RunState;
@@ -19,6 +20,7 @@ import io.entrain.cluster.run.SubmitKey;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
+import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.security.ConfinedRoots;
 import io.entrain.cluster.supervisor.JobSupervisor;
 import io.entrain.cluster.supervisor.RunSetup;
@@ -36,7 +38,6 @@ import io.entrain.files.PortablePaths;
 import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
-import io.entrain.training.LoopView;
 import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.plugin.PluginLoader;
@@ -56,7 +57,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,11 +70,7 @@ final class RunQueue {
   private final SchedulerSettings settings;
   private final ConfinedRoots roots;
   private final RunRegistry registry;
-  private final Map<String, LoopView> lastLoops = new HashMap<>();
-  /** The last warning about the learning of a run. */
-  private final Map<String, String> warnings = new HashMap<>();
-  private final Map<String, JobProgress> jobs = new HashMap<>();
-  private final Map<String, Instant> progressTimes = new HashMap<>();
+  private final Map<RunId, ObservedRun> observed = new HashMap<>();
   private final RunWaits waits = new RunWaits();
   /** The problems of the index that were logged. */
   private Set<String> problems = Set.of();
@@ -107,13 +103,13 @@ final class RunQueue {
     RunRegistry.Overview overview = registry.overview();
     overview.problems().stream().filter(problem -> !problems.contains(problem)).forEach(LOG::warn);
     problems = Set.copyOf(overview.problems());
-    Map<RunId, RunRegistry.RunStatus> runs = new HashMap<>();
-    supervised.forEach(entry -> runs.put(entry.id(), new RunRegistry.RunStatus(entry, entry.queued())));
-    overview.runs().forEach(run -> runs.put(run.entry().id(), new RunRegistry.RunStatus(run.entry(), recordStatus(run))));
+    Map<RunId, RunStatus> runs = new HashMap<>();
+    supervised.forEach(entry -> runs.put(entry.id(), new RunStatus(entry, entry.queued())));
+    overview.runs().forEach(run -> runs.put(run.entry().id(), new RunStatus(run.entry(), recordStatus(run))));
     broken = RunDependencies.broken(List.copyOf(runs.values()));
     postponed.values().removeIf(since -> System.nanoTime() - since >= POSTPONE_TIME.toNanos());
     return Candidates.of(
-        runs.values().stream().sorted(Comparator.comparing(RunRegistry.RunStatus::entry, RunEntry.BY_ORDER)).toList(),
+        runs.values().stream().sorted(Comparator.comparing(RunStatus::entry, RunEntry.BY_ORDER)).toList(),
         supervised.stream().map(entry -> entry.id().value()).collect(Collectors.toSet()),
         postponed.keySet());
   }
@@ -131,7 +127,7 @@ final class RunQueue {
     }
   }
 
-  private RunRecord recordStatus(RunRegistry.RunStatus run) {
+  private RunRecord recordStatus(RunStatus run) {
     try {
       return registry.recordStatus(run, Instant.now());
     } catch (DataFileException e) {
@@ -149,8 +145,8 @@ final class RunQueue {
   ControlProtocol.Reply remove(String name, Set<RunId> supervised) {
     String directory = relative(name);
     Path root = roots.roots().getFirst();
-    List<RunRegistry.RunStatus> runs = registry.overview().runs();
-    Optional<RunRegistry.RunStatus> user =
+    List<RunStatus> runs = registry.overview().runs();
+    Optional<RunStatus> user =
         runs.stream().filter(run -> !run.record().state().ended() || supervised.contains(run.entry().id()))
             .filter(run -> RunDependencies.uses(run.entry(), root, directory)).findFirst();
     if (user.isPresent()) {
@@ -161,9 +157,9 @@ final class RunQueue {
     String trash = TRASH + "/" + UUID.randomUUID();
     RunLock.withoutWriting(root.resolve(directory), () -> moveToTrash(root.resolve(directory), root.resolve(trash)));
     List<RunId> ended =
-        runs.stream().map(RunRegistry.RunStatus::entry).filter(run -> RunDependencies.isIn(run, directory)).map(RunEntry::id).toList();
+        runs.stream().map(RunStatus::entry).filter(run -> RunDependencies.isIn(run, directory)).map(RunEntry::id).toList();
     registry.index().remove(ended);
-    ended.forEach(this::forget);
+    ended.forEach(observed::remove);
     return new ControlProtocol.Removed(ended.size(), trash);
   }
 
@@ -198,7 +194,7 @@ final class RunQueue {
   void finish(RunEntry entry) {
     try {
       if (recordStatus(entry).state().ended()) {
-        prune();
+        registry.prune(settings.endedRuns()).forEach(observed::remove);
       } else {
         postpone(entry);
       }
@@ -270,9 +266,8 @@ final class RunQueue {
     }
   }
 
-  /** Remembers the result of the last loop of a run. */
-  void completed(RunEntry entry, LoopView loop) {
-    lastLoops.merge(entry.id().value(), loop, (before, now) -> now.after(before));
+  ObservedRun observed(RunEntry entry) {
+    return observed.computeIfAbsent(entry.id(), _ -> new ObservedRun(entry));
   }
 
   /**
@@ -285,8 +280,7 @@ final class RunQueue {
     if (state != RunState.QUEUED) {
       throw new ConfigException("priority: the run is " + state + "; only a queued run can be moved");
     }
-    registry.index().prioritise(entry.id(), priority);
-    return registry.index().recordChangedBy(entry.id(), person);
+    return registry.index().change(entry.id(), old -> old.withPriority(priority).withChangedBy(person));
   }
 
   /** Records who asks for a command, if it changes the state of the run. The command is carried out even if this cannot be written. */
@@ -294,77 +288,57 @@ final class RunQueue {
     try {
       RunState state = status(entry).record().state();
       if (!person.equals(entry.changedBy()) && state.after(command).orElse(state) != state) {
-        registry.index().recordChangedBy(entry.id(), person);
+        registry.index().change(entry.id(), old -> old.withChangedBy(person));
       }
     } catch (DataFileException e) {
       LOG.warn("run {}: who has changed it cannot be written to the index", entry.id(), e);
     }
   }
 
-  /** Who has last changed a run; empty if there is no name. */
+  /** What is added to the text of an event to name the person who has last changed a run. */
   String changedBy(RunEntry entry) {
     try {
-      return registry.index().find(entry.id()).orElse(entry).changedBy();
+      return by(registry.index().find(entry.id()).orElse(entry).changedBy());
     } catch (DataFileException _) {
       return "";
     }
   }
 
+  /** What is added to the text of an event to name the person who caused it; empty if the name is. */
+  static String by(String person) {
+    return person.isEmpty() ? "" : " (by " + person + ")";
+  }
+
   /** Remembers how far the job of a run is. */
   void advanced(RunEntry entry, JobProgress progress) {
-    jobs.put(entry.id().value(), progress);
+    observed(entry).job = progress;
     if (progress.tasks() > 0) {
       try {
-        registry.index().recordTasks(entry.id(), new RunEntry.Tasks(progress.tasksDone(), progress.tasks()));
+        registry.index().change(entry.id(), old -> old.withTasks(new RunEntry.Tasks(progress.tasksDone(), progress.tasks())));
       } catch (DataFileException e) {
         LOG.warn("run {}: the counts of its tasks cannot be written to the index", entry.id(), e);
       }
     }
   }
 
-  /** Remembers a warning about the learning of a run, which its view shows. */
-  void warned(RunEntry entry, String warning) {
-    warnings.put(entry.id().value(), warning);
-  }
-
   /** The view of one run. Unlike a list, it also has the result of a last loop that an earlier leading node has seen. */
   RunView view(RunEntry entry) {
-    RunRegistry.RunStatus run = status(entry);
-    if (run.record().progress().completedLoop() > 0 || run.record().progress().hasBegun()) {
-      lastLoops.computeIfAbsent(entry.id().value(), id -> EventLog.lastLoop(registry.directoryOf(entry.request()), id).orElse(null));
+    RunStatus run = status(entry);
+    RunProgress progress = run.record().progress();
+    ObservedRun seen = observed(entry);
+    if (seen.lastLoop == null && (progress.completedLoop() > 0 || progress.hasBegun())) {
+      seen.lastLoop = EventLog.lastLoop(registry.directoryOf(entry.request()), entry.id().value()).orElse(null);
     }
     return view(run);
   }
 
-  private RunRegistry.RunStatus status(RunEntry entry) {
-    return new RunRegistry.RunStatus(entry, registry.record(entry, LOG::warn));
+  private RunStatus status(RunEntry entry) {
+    return new RunStatus(entry, registry.record(entry, LOG::warn));
   }
 
-  RunView view(RunRegistry.RunStatus run) {
-    String id = run.entry().id().value();
-    RunState state = run.record().state();
-    String wait = state.ended() || state == RunState.PAUSED ? "" : waits.of(id);
-    if (wait.isEmpty() && state == RunState.RECOVERING) {
-      wait = "waits for its next attempt: " + run.record().reason();
-    }
-    String warning = state == RunState.QUEUED || !wait.isEmpty() ? wait : warnings.getOrDefault(id, "");
-    JobProgress job = jobs.getOrDefault(id, new JobProgress("", run.entry().tasks().done(), run.entry().tasks().total()));
-    return RunViews.of(run.entry(), run.record(), lastLoops.get(id), warning, wait, job, lastProgress(run));
-  }
-
-  /** A run has just completed a loop or another step. */
-  void progressed(RunEntry entry) {
-    progressTimes.put(entry.id().value(), Instant.now());
-  }
-
-  /** A new leading node takes the time from the events, so that a change of the lead does not hide a standstill. */
-  private @Nullable Instant lastProgress(RunRegistry.RunStatus run) {
-    Instant started = run.record().times().started();
-    if (started == null || run.record().state().ended()) {
-      return null;
-    }
-    Path directory = registry.directoryOf(run.entry().request());
-    return progressTimes.computeIfAbsent(run.entry().id().value(), id -> EventLog.lastProgress(directory, id).orElse(started));
+  RunView view(RunStatus run) {
+    RunEntry entry = run.entry();
+    return observed(entry).view(entry, run.record(), registry.directoryOf(entry.request()), waits.of(entry.id().value()));
   }
 
   /** The size of the network of a run. If its parameters cannot be read, this is reported when the run is started. */
@@ -376,12 +350,6 @@ final class RunQueue {
     } catch (RuntimeException _) {
       return Footprint.UNKNOWN;
     }
-  }
-
-  /** Returns the run, after it has checked again that its directory lies below the root. */
-  RunEntry recheck(RunEntry entry) {
-    roots.recheck(registry.directoryOf(entry.request()));
-    return entry;
   }
 
   /**
@@ -415,22 +383,11 @@ final class RunQueue {
    */
   RunRecord change(RunEntry entry, RunCommand command, String why) {
     registry.requirePossible(entry, command);
-    try (SubmittedRun run = new SubmittedRun(directory(entry), recheck(entry), settings.node(), settings.downed(), LOG::warn)) {
+    try (SubmittedRun run = new SubmittedRun(directory(entry), entry, settings.node(), settings.downed(), LOG::warn)) {
       run.beginEpoch();
       run.change(command, why);
       registry.recordChange(run.record());
       return run.record();
     }
-  }
-
-  private void prune() {
-    registry.prune(settings.endedRuns()).forEach(this::forget);
-  }
-
-  private void forget(RunId run) {
-    lastLoops.remove(run.value());
-    warnings.remove(run.value());
-    jobs.remove(run.value());
-    progressTimes.remove(run.value());
   }
 }

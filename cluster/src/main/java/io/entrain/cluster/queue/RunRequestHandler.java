@@ -4,6 +4,7 @@ import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.ControlProtocol.Reason;
 import io.entrain.cluster.protocol.ControlProtocol.Refused;
 import io.entrain.cluster.protocol.ControlProtocol.Reply;
+import io.entrain.cluster.protocol.OperationView;
 import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
@@ -21,6 +22,7 @@ import io.entrain.cluster.run.operation.OperationLog;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRegistry;
+import io.entrain.cluster.run.store.RunRegistry.RunStatus;
 import io.entrain.cluster.run.store.SubmitConflictException;
 import io.entrain.cluster.security.PathRefusedException;
 import io.entrain.config.ConfigException;
@@ -62,20 +64,24 @@ final class RunRequestHandler {
         case ControlProtocol.GetEvents get -> events.answer(get, get.run() == null ? null : queue.directory(known(get.run())));
         default -> replies.send(request.replyTo(), reply(request, active));
       }
-    } catch (NotFoundException e) {
-      replies.send(request.replyTo(), new Refused(Reason.NOT_FOUND, String.valueOf(e.getMessage())));
-    } catch (ForbiddenException e) {
-      replies.send(request.replyTo(), new Refused(Reason.FORBIDDEN, String.valueOf(e.getMessage())));
-    } catch (SubmitConflictException | RunStateException | OperationConflictException | RunLockedException | ClaimLostException e) {
-      replies.send(request.replyTo(), new Refused(Reason.CONFLICT, String.valueOf(e.getMessage())));
-    } catch (ConfigException | PathRefusedException e) {
-      replies.send(request.replyTo(), new Refused(Reason.INVALID, String.valueOf(e.getMessage())));
-    } catch (DataFileException e) {
-      replies.send(request.replyTo(), new Refused(Reason.UNAVAILABLE, String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
-      LOG.warn("{} could not be answered", request.getClass().getSimpleName(), e);
-      replies.send(request.replyTo(), new Refused(Reason.UNAVAILABLE, "the request failed: " + e));
+      replies.send(request.replyTo(), refusal(request, e));
     }
+  }
+
+  private static Refused refusal(ControlProtocol.Request request, RuntimeException cause) {
+    String message = String.valueOf(cause.getMessage());
+    return switch (cause) {
+      case RefusedException refused -> new Refused(refused.reason, message);
+      case SubmitConflictException _, RunStateException _, OperationConflictException _, RunLockedException _, ClaimLostException _ ->
+          new Refused(Reason.CONFLICT, message);
+      case ConfigException _, PathRefusedException _ -> new Refused(Reason.INVALID, message);
+      case DataFileException _ -> new Refused(Reason.UNAVAILABLE, message);
+      default -> {
+        LOG.warn("{} could not be answered", request.getClass().getSimpleName(), cause);
+        yield new Refused(Reason.UNAVAILABLE, "the request failed: " + cause);
+      }
+    };
   }
 
   private Reply reply(ControlProtocol.Request request, Map<RunId, ActiveRun> active) {
@@ -85,20 +91,26 @@ final class RunRequestHandler {
           new ControlProtocol.Run(queue.view(queue.prioritise(changeable(run, requester), priority, requester.name())));
       case ControlProtocol.RemoveDirectory(String directory, var _) -> queue.remove(directory, active.keySet());
       case ControlProtocol.GetRun(String run, var _) -> new ControlProtocol.Run(queue.view(known(run)));
-      case ControlProtocol.Operate operate -> new ControlProtocol.OperationIs(RunViews.of(operate(operate, active)));
+      case ControlProtocol.Operate operate -> view(operate(operate, active));
       case ControlProtocol.GetOperation(String id, var _) ->
-          new ControlProtocol.OperationIs(
-              RunViews.of(operations.find(id).orElseThrow(() -> new NotFoundException("there is no operation " + id))));
+          view(operations.find(id).orElseThrow(() -> new RefusedException(Reason.NOT_FOUND, "there is no operation " + id)));
       case ControlProtocol.ListRuns list -> runs(list);
       case ControlProtocol.GetEvents _, ControlProtocol.ListNodes _, ControlProtocol.Drain _ ->
           throw new IllegalArgumentException(request + ": is not handled here");
     };
   }
 
+  private static Reply view(Operation operation) {
+    return new ControlProtocol.OperationIs(
+        new OperationView(
+            operation.id(), operation.kind(), operation.run().value(), operation.state(), operation.detail(), operation.began(),
+            operation.ended()));
+  }
+
   private ControlProtocol.Runs runs(ControlProtocol.ListRuns list) {
     String relative = list.directory() == null ? null : queue.relative(list.directory());
     RunRegistry.Overview overview = queue.overview();
-    List<RunRegistry.RunStatus> runs =
+    List<RunStatus> runs =
         overview.runs().stream().filter(run -> relative == null || relative.equals(run.entry().request().directory())).toList();
     Map<String, Long> counts =
         runs.stream().collect(Collectors.groupingBy(run -> run.record().state().toString(), TreeMap::new, Collectors.counting()));
@@ -107,10 +119,10 @@ final class RunRequestHandler {
   }
 
   /** Returns at most {@code limit} runs. Omits the oldest ended runs first. */
-  private static List<RunRegistry.RunStatus> newest(List<RunRegistry.RunStatus> runs, int limit) {
+  private static List<RunStatus> newest(List<RunStatus> runs, int limit) {
     int excess = runs.size() - limit;
-    List<RunRegistry.RunStatus> kept = new ArrayList<>();
-    for (RunRegistry.RunStatus run : runs) {
+    List<RunStatus> kept = new ArrayList<>();
+    for (RunStatus run : runs) {
       if (excess > 0 && run.record().state().ended()) {
         excess--;
       } else {
@@ -125,7 +137,7 @@ final class RunRequestHandler {
     Submission submission = queue.submit(submit);
     RunEntry entry = submission.entry();
     if (submission.isNew()) {
-      String text = "submitted for " + entry.request().directory() + RunViews.by(entry.request().owner());
+      String text = "submitted for " + entry.request().directory() + RunQueue.by(entry.request().owner());
       LOG.info("run {} was {}", entry.id(), text);
       events.add(entry, queue.directory(entry), Kind.QUEUED, Cause.USER, RunState.QUEUED, text, null);
     }
@@ -178,7 +190,7 @@ final class RunRequestHandler {
     try {
       RunRecord changed = queue.change(entry, command(operation.kind()), "");
       operations.done(operation.id(), "the run is " + changed.state(), Instant.now());
-      String text = "the run is " + changed.state() + RunViews.by(queue.changedBy(entry));
+      String text = "the run is " + changed.state() + queue.changedBy(entry);
       events.add(entry, queue.directory(entry), Kind.STATE, Cause.USER, changed.state(), text, null);
     } catch (RuntimeException e) {
       operations.failed(operation.id(), String.valueOf(e.getMessage()), Instant.now());
@@ -190,26 +202,26 @@ final class RunRequestHandler {
   /** Marks a run as failed that cannot be started, so that the next run can start. */
   void fail(RunEntry entry, RuntimeException reason) {
     LOG.warn("run {} cannot be started", entry.id(), reason);
+    String message = String.valueOf(reason.getMessage());
+    FailureKind kind = FailureKind.of(reason);
     try {
-      queue.change(entry, RunCommand.FAIL, String.valueOf(reason.getMessage()));
-      events.add(
-          entry, queue.directory(entry), Kind.ENDED, FailureKind.of(reason).cause(), RunState.FAILED, String.valueOf(reason.getMessage()),
-          null);
+      queue.change(entry, RunCommand.FAIL, message);
+      events.add(entry, queue.directory(entry), Kind.ENDED, kind.cause(), RunState.FAILED, message, null);
     } catch (RuntimeException e) {
       LOG.warn("run {} cannot be marked as failed in its data directory", entry.id(), e);
-      if (FailureKind.of(reason).retried() || FailureKind.of(e).retried()) {
+      if (kind.retried() || FailureKind.of(e).retried()) {
         queue.postpone(entry);
       } else {
-        queue.recordFailure(entry, String.valueOf(reason.getMessage()));
+        queue.recordFailure(entry, message);
       }
     }
   }
 
   private RunEntry known(String run) {
     try {
-      return queue.find(run).orElseThrow(() -> new NotFoundException("there is no run " + run));
+      return queue.find(run).orElseThrow(() -> new RefusedException(Reason.NOT_FOUND, "there is no run " + run));
     } catch (ConfigException e) {
-      throw new NotFoundException(e.getMessage());
+      throw new RefusedException(Reason.NOT_FOUND, e.getMessage());
     }
   }
 
@@ -217,7 +229,8 @@ final class RunRequestHandler {
     RunEntry entry = known(run);
     String owner = entry.request().owner();
     if (!requester.mayChange(owner)) {
-      throw new ForbiddenException(
+      throw new RefusedException(
+          Reason.FORBIDDEN,
           "run %s was submitted %s; the token of %s may change only the runs that were submitted with it"
               .formatted(run, owner.isEmpty() ? "without a personal token" : "by " + owner, requester.name()));
     }
@@ -228,21 +241,15 @@ final class RunRequestHandler {
     return kind.command().orElseThrow(() -> new ConfigException("checkpoint: the run is not training, so there is nothing new to save"));
   }
 
-  /** The run belongs to another person. */
-  private static final class ForbiddenException extends RuntimeException {
+  /** The requested run or operation does not exist, or belongs to another person. */
+  private static final class RefusedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    ForbiddenException(String message) {
-      super(message);
-    }
-  }
+    final Reason reason;
 
-  /** The requested run or operation does not exist. */
-  private static final class NotFoundException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    NotFoundException(String message) {
+    RefusedException(Reason reason, @Nullable String message) {
       super(message);
+      this.reason = reason;
     }
   }
 }

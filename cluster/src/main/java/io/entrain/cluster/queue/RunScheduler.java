@@ -234,24 +234,22 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
   }
 
   /** Starts the supervisor of a run, unless it has one. */
-  private void start(RunEntry next) {
-    RunId id = next.id();
+  private void start(RunEntry entry) {
+    RunId id = entry.id();
     if (active.containsKey(id) || interrupted.contains(id)) {
       return;
     }
-    RunEntry entry;
     Path data;
     Behavior<TrainingSupervisor.Command> behavior;
     ActorRef<Command> self = getContext().getSelf();
     try {
-      if (queue.recordStatus(next).state().ended()) { // the candidates may be slightly old
+      if (queue.recordStatus(entry).state().ended()) { // the candidates may be slightly old
         return;
       }
-      entry = queue.recheck(next);
       data = queue.directory(entry);
       behavior = queue.supervisor(entry, directory.narrow(), event -> self.tell(new FromSupervisor(id, event)));
     } catch (RuntimeException e) {
-      requests.fail(next, e);
+      requests.fail(entry, e);
       interrupted.add(id);
       getContext().getSelf().tell(Tick.RESCHEDULE);
       return;

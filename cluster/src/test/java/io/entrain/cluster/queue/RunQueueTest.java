@@ -239,7 +239,7 @@ class RunQueueTest {
     assertThat(view.jobProgress()).isEqualTo(new JobProgress("", 2, 6));
     assertThat(view.progress().lastProgress()).isEqualTo(printed);
     assertThat(view.sharing().waitingFor()).isEqualTo("waits for its next attempt: n1 is lost");
-    queue.progressed(entry);
+    queue.observed(entry).lastProgress = Instant.now();
     assertThat(queue.view(entry).progress().lastProgress()).isAfter(printed);
   }
 }

@@ -59,11 +59,11 @@ public record RunEntry(
     return Optional.of(dataDirectory + " no longer holds the experiment for which the run was submitted");
   }
 
-  RunEntry withPriority(int newPriority) {
+  public RunEntry withPriority(int newPriority) {
     return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy, tasks);
   }
 
-  RunEntry withChangedBy(String person) {
+  public RunEntry withChangedBy(String person) {
     return new RunEntry(id, request, priority, order, submitted, lastKnown, person, tasks);
   }
 
@@ -71,7 +71,7 @@ public record RunEntry(
     return new RunEntry(id, request, priority, order, submitted, record, changedBy, tasks);
   }
 
-  RunEntry withTasks(Tasks counts) {
+  public RunEntry withTasks(Tasks counts) {
     return new RunEntry(id, request, priority, order, submitted, lastKnown, changedBy, counts);
   }
 

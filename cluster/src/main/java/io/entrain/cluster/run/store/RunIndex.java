@@ -1,7 +1,6 @@
 package io.entrain.cluster.run.store;
 
 import io.entrain.cluster.run.RunId;
-import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DamagedFileException;
@@ -111,42 +110,11 @@ public final class RunIndex {
   }
 
   /**
-   * Changes the priority of a run.
+   * Changes the entry of a run, and returns the new one.
    *
    * @throws DataFileException if the run is not in the index, or the entry cannot be written
    */
-  public RunEntry prioritise(RunId run, int priority) {
-    return change(run, entry -> entry.withPriority(priority));
-  }
-
-  /**
-   * Stores who has last changed a run.
-   *
-   * @throws DataFileException if the run is not in the index, or the entry cannot be written
-   */
-  public RunEntry recordChangedBy(RunId run, String person) {
-    return change(run, entry -> entry.withChangedBy(person));
-  }
-
-  /**
-   * Stores the last known state of a run.
-   *
-   * @throws DataFileException if the run is not in the index, or the entry cannot be written
-   */
-  public void recordStatus(RunId run, RunRecord record) {
-    change(run, entry -> entry.withLastKnown(record));
-  }
-
-  /**
-   * Stores how many tasks of a job are complete.
-   *
-   * @throws DataFileException if the run is not in the index, or the entry cannot be written
-   */
-  public void recordTasks(RunId run, RunEntry.Tasks tasks) {
-    change(run, entry -> entry.withTasks(tasks));
-  }
-
-  private RunEntry change(RunId run, UnaryOperator<RunEntry> change) {
+  public RunEntry change(RunId run, UnaryOperator<RunEntry> change) {
     Located old = locate(run).orElseThrow(() -> new DataFileException(directory, "has no run " + run, "it may have been deleted"));
     RunEntry changed = change.apply(old.entry());
     AtomicFile.writeText(old.file(), changed.render());

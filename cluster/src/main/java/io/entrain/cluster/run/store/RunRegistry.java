@@ -218,7 +218,7 @@ public final class RunRegistry {
    * @throws DataFileException if it cannot be written
    */
   public void recordChange(RunRecord changed) {
-    index.recordStatus(changed.id(), changed);
+    index.change(changed.id(), entry -> entry.withLastKnown(changed));
     unwrittenFailures.remove(changed.id());
   }
 

@@ -90,7 +90,7 @@ class RunIndexTest {
     RunId urgent = index().add(request("3", 1), 5, NOON).entry().id();
     assertThat(ids()).containsExactly(urgent, first, second);
 
-    index().prioritise(second, 7);
+    index().change(second, entry -> entry.withPriority(7));
 
     assertThat(ids()).containsExactly(second, urgent, first);
     assertThat(index().add(request("1", 1), 0, NOON).entry().id()).as("its key still belongs to it").isEqualTo(first);

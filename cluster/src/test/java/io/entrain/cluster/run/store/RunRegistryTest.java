@@ -212,7 +212,7 @@ class RunRegistryTest {
   void shouldKeepARunEndedWhenItsDirectoryIsPutBackFromABackup() {
     RunEntry entry = registry.submit(request("key", 10), 0, NOON).entry();
     save(entry, RunCommand.START, NOON);
-    registry.index().recordStatus(entry.id(), entry.queued().after(RunCommand.CANCEL, NOON));
+    registry.index().change(entry.id(), old -> old.withLastKnown(entry.queued().after(RunCommand.CANCEL, NOON)));
 
     assertThat(only().state()).isEqualTo(RunState.CANCELLED);
   }
