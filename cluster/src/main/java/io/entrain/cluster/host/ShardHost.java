@@ -42,7 +42,9 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   private final EpochOrder order;
   private final NodeHardware hardware;
   private final ActorRef<ShardProtocol.Report> epoch;
-  private final ShardStart opening;
+  /** Opens the shards. They may be opened although it is interrupted, and must then be closed, too. */
+  private final Thread opener;
+  private final CompletableFuture<EpochShards> opening = new CompletableFuture<>();
   private final ActorRef<ShardActor.LoopEnded> replies;
   private final List<ActorRef<ShardActor.RunLoop>> actors = new ArrayList<>();
   private final LoopResults results;
@@ -61,9 +63,9 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
     results = new LoopResults(order.node());
     context.watchWith(epoch, new End("the actor of the epoch has stopped"));
     replies = context.messageAdapter(ShardActor.LoopEnded.class, ShardReplied::new);
-    opening = ShardStart.start(opener, order);
-    work = opening.result();
-    context.pipeToSelf(opening.result(), (opened, thrown) -> thrown == null ? new Opened(opened) : new OpeningFailed(thrown));
+    this.opener = Thread.ofPlatform().daemon().name("entrain-open-" + order.epoch()).start(() -> open(opener));
+    work = opening;
+    context.pipeToSelf(opening, (opened, thrown) -> thrown == null ? new Opened(opened) : new OpeningFailed(thrown));
   }
 
   sealed interface Command {}
@@ -142,6 +144,15 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
     };
   }
 
+  /** Catches errors, too, because the actor waits for the result. */
+  private void open(ShardOpener source) {
+    try {
+      opening.complete(source.open(order));
+    } catch (RuntimeException | Error e) {
+      opening.completeExceptionally(e);
+    }
+  }
+
   private Behavior<Command> onOpened(EpochShards opened) {
     shards = opened;
     for (int shard = 0; shard < opened.shards(); shard++) {
@@ -216,7 +227,7 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
       return Behaviors.stopped();
     }
     stopping = true;
-    opening.interrupt();
+    opener.interrupt();
     getContext().pipeToSelf(work, (_, _) -> WorkDone.WORK_DONE);
     return this;
   }
@@ -229,8 +240,8 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
 
   private Behavior<Command> onPostStop() {
     abort("this epoch is over");
-    opening.interrupt();
-    var _ = opening.result().thenAccept(EpochShards::close);
+    opener.interrupt();
+    var _ = opening.thenAccept(EpochShards::close);
     return this;
   }
 }

@@ -55,13 +55,9 @@ public sealed interface JobResult {
     return directory.resolve(RunRequest.JOB_FOLDER).resolve("result-" + run + ".json");
   }
 
-  /** Stores the result in the data directory of its run. */
+  /** Stores the result in the data directory of its run. NaN and infinite numbers become null. */
   default void write(Path directory, String run) {
     AtomicFile.writeText(file(directory, run), Json.of(this) + "\n");
-  }
-
-  private static @Nullable Double known(double value) {
-    return Double.isFinite(value) ? value : null;
   }
 
   /** Of {@code init}: the mean rates in the initial pass. */
@@ -69,7 +65,7 @@ public sealed interface JobResult {
       implements JobResult {
     static Initialised of(InitJob.Result result) {
       InitReport report = result.report();
-      return new Initialised(report.tasks(), known(report.excitatoryRateHz()), known(report.inhibitoryRateHz()), result.warnings());
+      return new Initialised(report.tasks(), report.excitatoryRateHz(), report.inhibitoryRateHz(), result.warnings());
     }
   }
 
@@ -95,10 +91,10 @@ public sealed interface JobResult {
             evaluation.comparison().map(compared -> compared.results().score()).filter(VarianceShare::hasSignal);
         Score score = new Score(
             evaluation.comparison().map(CompareJob.Result::heldOutFold).orElse(0), evaluation.loop(),
-            share.map(each -> known(each.explained().value())).orElse(null),
-            share.map(each -> known(each.explained().error())).orElse(null),
-            share.map(each -> known(each.explainedByMean().value())).orElse(null), evaluation.determined(),
-            share.map(each -> known(each.explainedByDenoised().value())).orElse(null));
+            share.map(each -> each.explained().value()).orElse(null),
+            share.map(each -> each.explained().error()).orElse(null),
+            share.map(each -> each.explainedByMean().value()).orElse(null), evaluation.determined(),
+            share.map(each -> each.explainedByDenoised().value()).orElse(null));
         return new Fitted(score, result.warnings(), Json.of(result.document().orElseThrow()));
       });
     }
@@ -119,12 +115,12 @@ public sealed interface JobResult {
       List<Score> fits = result.fits().stream()
           .map(
               fit -> new Score(
-                  fit.fold(), fit.checkpointLoop(), known(fit.explained()), known(fit.error()), known(fit.psthBaseline()), fit.determined(),
-                  known(fit.denoisedBaseline())))
+                  fit.fold(), fit.checkpointLoop(), fit.explained(), fit.error(), fit.psthBaseline(), fit.determined(),
+                  fit.denoisedBaseline()))
           .toList();
       return Optional.ofNullable(result.document()).map(
           document -> new CrossValidated(
-              fits, known(result.explained().mean()), known(result.explained().error()), known(result.psthBaseline().mean()),
+              fits, result.explained().mean(), result.explained().error(), result.psthBaseline().mean(),
               result.warnings(), Json.of(document)));
     }
   }
@@ -160,7 +156,7 @@ public sealed interface JobResult {
                 failed.size(), result.networks().size(), failed.getFirst().name(), failed.getFirst().reason()));
       }
       List<Measures> networks = result.networks().stream()
-          .map(each -> new Measures(each.name(), known(each.rateHz()), known(each.correlation()), known(each.explained())))
+          .map(each -> new Measures(each.name(), each.rateHz(), each.correlation(), each.explained()))
           .toList();
       return Optional.of(new Swept(networks, result.warnings(), Json.of(result.document())));
     }
@@ -174,8 +170,8 @@ public sealed interface JobResult {
       List<Measures> tasks = IntStream.range(0, test.tasks().size()).mapToObj(task -> {
         TestCorrelations correlations = test.correlations().get(task);
         return new Measures(
-            String.valueOf(task + 1), known(test.tasks().get(task).meanRateHz()),
-            known(TestCorrelations.Summary.of(correlations.meanOfTrials()).mean()), known(correlations.explainedShare()));
+            String.valueOf(task + 1), test.tasks().get(task).meanRateHz(),
+            TestCorrelations.Summary.of(correlations.meanOfTrials()).mean(), correlations.explainedShare());
       }).toList();
       return new Tested(test.checkpointLoop(), test.trials(), tasks, result.warnings(), Json.of(result.document()));
     }
@@ -195,8 +191,8 @@ public sealed interface JobResult {
       @Nullable Double rangeHighHz, String verdict, String explanation) {
     private static GroupChange of(String perturbation, int fold, EffectVerdict effect) {
       return new GroupChange(
-          perturbation, fold, effect.group(), known(effect.rateHz()), known(effect.changeHz()), known(effect.rangeLowHz()),
-          known(effect.rangeHighHz()), effect.verdict().name().toLowerCase(Locale.ROOT), effect.explanation());
+          perturbation, fold, effect.group(), effect.rateHz(), effect.changeHz(), effect.rangeLowHz(),
+          effect.rangeHighHz(), effect.verdict().name().toLowerCase(Locale.ROOT), effect.explanation());
     }
   }
 

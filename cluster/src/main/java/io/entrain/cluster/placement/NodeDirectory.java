@@ -134,7 +134,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case ListNodes(Map<String, List<NodeShare>> shares, ActorRef<ControlProtocol.Reply> replyTo) ->
-          reply(replyTo, new ControlProtocol.Nodes(NodeViews.of(cluster, allocation, shares), problems()));
+          reply(replyTo, new ControlProtocol.Nodes(new NodeViews(cluster, allocation, shares).all(), problems()));
       case Drain drain when !allocation.nodes().isKnown(drain.node()) ->
           reply(drain.replyTo(), new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(drain.node())));
       // A small network completes hundreds of loops in a second.

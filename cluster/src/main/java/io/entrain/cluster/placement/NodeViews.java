@@ -15,22 +15,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** Creates the descriptions of nodes that users see, from the state of the cluster. */
-final class NodeViews {
-  private final Cluster cluster;
-  private final NodeAllocation allocation;
-  private final Map<String, List<NodeShare>> shares;
-
-  private NodeViews(Cluster cluster, NodeAllocation allocation, Map<String, List<NodeShare>> shares) {
-    this.cluster = cluster;
-    this.allocation = allocation;
-    this.shares = shares;
-  }
-
-  /** Describes all known nodes. {@code shares}: what the nodes of each run hold, by the ids of runs. */
-  static List<NodeView> of(Cluster cluster, NodeAllocation allocation, Map<String, List<NodeShare>> shares) {
-    NodeViews views = new NodeViews(cluster, allocation, shares);
-    return allocation.nodes().known().stream().map(node -> views.of(node.facts())).toList();
+/**
+ * Creates the descriptions of nodes that users see, from the state of the cluster.
+ *
+ * @param shares what the nodes of each run hold, by the ids of runs
+ */
+record NodeViews(Cluster cluster, NodeAllocation allocation, Map<String, List<NodeShare>> shares) {
+  List<NodeView> all() {
+    return allocation.nodes().known().stream().map(node -> of(node.facts())).toList();
   }
 
   private NodeView of(NodeFacts facts) {

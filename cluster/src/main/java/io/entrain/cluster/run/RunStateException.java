@@ -7,28 +7,13 @@ import java.util.stream.Collectors;
 public final class RunStateException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final RunState state;
-  private final RunCommand command;
-
   public RunStateException(RunState state, RunCommand command) {
     super("cannot " + command + " a run that is " + state + "; possible now: " + possible(state));
-    this.state = state;
-    this.command = command;
   }
 
   /** For a run that is lost. {@code why}: the reason why its directory cannot be used. */
   public RunStateException(RunCommand command, String why) {
     super("cannot " + command + " a run that is lost: " + why);
-    this.state = RunState.LOST;
-    this.command = command;
-  }
-
-  public RunState state() {
-    return state;
-  }
-
-  public RunCommand command() {
-    return command;
   }
 
   private static String possible(RunState state) {

@@ -35,10 +35,6 @@ public record Operation(
     }
   }
 
-  static Operation pending(String id, OperationKind kind, RunId run, Instant now, @Nullable String key) {
-    return new Operation(id, kind, run, State.PENDING, "", now, null, key);
-  }
-
   Operation ending(State end, String result, Instant now) {
     return new Operation(id, kind, run, end, result, began, now, key);
   }

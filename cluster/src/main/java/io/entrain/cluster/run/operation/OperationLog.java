@@ -2,10 +2,8 @@ package io.entrain.cluster.run.operation;
 
 import io.entrain.cluster.run.RunId;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
@@ -19,7 +17,6 @@ public final class OperationLog {
   private final int limit;
   private final Consumer<Operation> changes;
   private final SequencedMap<String, Operation> operations = new LinkedHashMap<>();
-  private final Map<String, String> idsByKey = new HashMap<>();
   private long count;
 
   /**
@@ -32,14 +29,7 @@ public final class OperationLog {
     this.prefix = prefix;
     this.limit = limit;
     this.changes = changes;
-    earlier.forEach(this::put);
-  }
-
-  private void put(Operation operation) {
-    operations.put(operation.id(), operation);
-    if (operation.key() != null) {
-      idsByKey.put(operation.key(), operation.id());
-    }
+    earlier.forEach(operation -> operations.put(operation.id(), operation));
   }
 
   /**
@@ -49,14 +39,14 @@ public final class OperationLog {
    * @throws OperationConflictException if the key was used for another operation, or if too many operations are pending
    */
   public Operation begin(@Nullable String idempotencyKey, OperationKind kind, RunId run, Instant now) {
-    Optional<Operation> before = Optional.ofNullable(idempotencyKey).map(idsByKey::get).map(operations::get);
+    Optional<Operation> before =
+        operations.values().stream().filter(known -> idempotencyKey != null && idempotencyKey.equals(known.key())).findFirst();
     if (before.isPresent()) {
       return same(before.get(), kind, run);
     }
     makeRoom();
-    Operation operation = Operation.pending(prefix + "-" + ++count, kind, run, now, idempotencyKey);
-    put(operation);
-    changes.accept(operation);
+    Operation operation = new Operation(prefix + "-" + ++count, kind, run, Operation.State.PENDING, "", now, null, idempotencyKey);
+    store(operation);
     return operation;
   }
 
@@ -90,11 +80,13 @@ public final class OperationLog {
   }
 
   private void end(String id, Operation.State end, String detail, Instant now) {
-    find(id).filter(operation -> operation.state() == Operation.State.PENDING).ifPresent(operation -> {
-      Operation ended = operation.ending(end, detail, now);
-      operations.put(id, ended);
-      changes.accept(ended);
-    });
+    find(id).filter(operation -> operation.state() == Operation.State.PENDING)
+        .ifPresent(operation -> store(operation.ending(end, detail, now)));
+  }
+
+  private void store(Operation operation) {
+    operations.put(operation.id(), operation);
+    changes.accept(operation);
   }
 
   private void makeRoom() {
@@ -108,6 +100,5 @@ public final class OperationLog {
             .map(Operation::id)
             .orElseThrow(() -> new OperationConflictException(limit + " operations are pending; wait until one has ended"));
     operations.remove(oldest);
-    idsByKey.values().remove(oldest);
   }
 }

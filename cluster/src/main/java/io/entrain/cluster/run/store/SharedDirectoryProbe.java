@@ -91,11 +91,7 @@ public final class SharedDirectoryProbe {
    * @throws DataFileException if it cannot be deleted
    */
   public static void remove(Path root, String nonce) {
-    try {
-      Files.deleteIfExists(file(root, nonce));
-    } catch (IOException e) {
-      throw new DataFileException(file(root, nonce), "cannot be deleted", IoFailures.reason(e), e);
-    }
+    Directories.remove(file(root, nonce));
   }
 
   private static Path file(Path root, String nonce) {
