@@ -54,16 +54,6 @@ public record Footprint(
     this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, speed, count -> count, 0);
   }
 
-  /** Such a network whose speed is proportional to that of the nodes. */
-  public Footprint(int neurons, long neuronBytes, long threadBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
-    this(neurons, neuronBytes, threadBytes, gpusPossible, gpuBytes, new SpeedEstimate(1, Integer.MAX_VALUE, 0, 0));
-  }
-
-  /** Such a network whose neurons share nothing. */
-  public Footprint(int neurons, long neuronBytes, boolean gpusPossible, IntToLongFunction gpuBytes) {
-    this(neurons, neuronBytes, 0, gpusPossible, gpuBytes);
-  }
-
   /** Estimates the memory for the training of the network in a data directory, which need not be initialised. Reads files. */
   public static Footprint of(LoadedConfig loaded, Path directory) {
     return of(loaded, directory, true);

@@ -27,12 +27,6 @@ public record RunView(
     @JsonUnwrapped RunTimes times,
     @JsonUnwrapped Sharing sharing,
     @JsonUnwrapped JobProgress jobProgress) {
-  /** A run without an owner or a fixed number of nodes, which does not wait. */
-  public RunView(
-      String id, String key, String directory, RunState state, int priority, RunOptions settings, Progress progress, RunTimes times) {
-    this(id, key, directory, state, priority, settings, progress, times, new Sharing(0, "", "", ""), JobProgress.NONE);
-  }
-
   /**
    * How a run shares the cluster with others.
    *

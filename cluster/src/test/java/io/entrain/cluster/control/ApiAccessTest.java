@@ -7,6 +7,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.Behaviors;
 import io.entrain.cluster.control.ApiServerSetup.Limits;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.JobProgress;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.Cause;
@@ -105,7 +106,8 @@ class ApiAccessTest {
   private static RunView run(String person) {
     return new RunView(
         person, "key", "@" + person + "/study", RunState.FAILED, 0, new RunOptions(TrainOptions.ofLoops(1), 0),
-        new RunView.Progress(0, 1, 0, 0, "a secret of " + person, null, null), new RunTimes(NOON, NOON, NOON, NOON));
+        new RunView.Progress(0, 1, 0, 0, "a secret of " + person, null, null), new RunTimes(NOON, NOON, NOON, NOON),
+        new RunView.Sharing(0, "", "", ""), JobProgress.NONE);
   }
 
   private static ControlProtocol.Events events(String... runs) {

@@ -12,7 +12,8 @@ class AdmissionTest {
   private final SimulatedDirectory directory = new SimulatedDirectory();
 
   private static Demand demand(String run, int mebibytes, int sharedMebibytes, boolean begun) {
-    Footprint network = new Footprint(mebibytes * 16, 1 << 16, (long) sharedMebibytes << 20, false, _ -> 0);
+    Footprint network =
+        new Footprint(mebibytes * 16, 1 << 16, (long) sharedMebibytes << 20, false, _ -> 0, ShardPlacementTest.PROPORTIONAL);
     return new Demand(run, 0, Demand.Work.ofShards(network, ""), begun);
   }
 

@@ -20,12 +20,19 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShardPlacementTest {
+  /** The speed of a network that is proportional to that of the nodes. */
+  static final SpeedEstimate PROPORTIONAL = new SpeedEstimate(1, Integer.MAX_VALUE, 0, 0);
+
+  private static Footprint network(int neurons, boolean gpusPossible) {
+    return new Footprint(neurons, 1000, 0, gpusPossible, count -> 900L * count, PROPORTIONAL);
+  }
+
   private static NodeFacts node(String name, int threads, int shards) {
     return NodeFacts.alone(name, threads, shards);
   }
 
   private static List<NodeShare> place(int neurons, List<NodeFacts> nodes, boolean gpusPossible) {
-    return ShardPlacement.place(new Footprint(neurons, 1000, gpusPossible, count -> 900L * count), nodes).shares();
+    return ShardPlacement.place(network(neurons, gpusPossible), nodes).shares();
   }
 
   private static NodeFacts withHeap(String name, long neurons) {
@@ -41,7 +48,7 @@ class ShardPlacementTest {
   @Test
   void shouldGiveANodeNoMoreNeuronsThanFitIntoItsMemory() {
     List<NodeFacts> nodes = List.of(withHeap("a", 100_000), withHeap("b", 40), withHeap("c", 100_000), withHeap("d", 0));
-    ShardPlacement.Placement placement = ShardPlacement.place(new Footprint(1600, 1000, true, count -> 900L * count), nodes);
+    ShardPlacement.Placement placement = ShardPlacement.place(network(1600, true), nodes);
     assertThat(placement.shares()).extracting(NodeShare::range)
         .containsExactly(new NeuronRange(0, 784), new NeuronRange(784, 816), new NeuronRange(816, 1600));
     assertThat(placement.notes()).containsExactly(
@@ -90,7 +97,7 @@ class ShardPlacementTest {
     assertThat(
         ShardPlacement
             .place(
-                new Footprint(16_000, 1000, true, count -> 900L * count), List.of(withGpu("a", 3200, false), withGpu("b", 99_000, false)))
+                network(16_000, true), List.of(withGpu("a", 3200, false), withGpu("b", 99_000, false)))
             .notes())
         .containsExactly("a gets only 3200 neurons, because the memory of its GPUs is limited to 3 MiB each");
   }
@@ -109,7 +116,7 @@ class ShardPlacementTest {
 
   @Test
   void shouldKnowHowManyNeuronsFitOnANodeWithGpus() {
-    Footprint network = new Footprint(1600, 1000, true, count -> 900L * count);
+    Footprint network = network(1600, true);
     assertThat(network.fitting(withGpu("a", 320, true))).isEqualTo(320);
     assertThat(network.fitting(withGpu("a", 320, false))).isEqualTo(1600);
   }

@@ -44,7 +44,8 @@ class ControlProtocolTest {
         .map(
             job -> new RunView(
                 "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),
-                new RunTimes(noon, null, noon, null)))
+                new RunTimes(noon, null, noon, null),
+                new RunView.Sharing(0, "", "", ""), JobProgress.NONE))
         .toList();
     ControlProtocol.Runs sent = new ControlProtocol.Runs(runs, Map.of(), List.of(), 7);
 
