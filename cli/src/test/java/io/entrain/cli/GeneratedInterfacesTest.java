@@ -108,7 +108,8 @@ class GeneratedInterfacesTest {
       case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map" -> "FileOrData";
       case "sigma" -> "Union[float, FileOrData]";
       case "wiring", "static_wiring" -> "Wiring";
-      case "bin", "record_every" -> "Optional[Time]";
+      case "record_every" -> "Optional[Time]";
+      case "bin" -> option.isTime() ? "Optional[Time]" : typeOfKind(option);
       case "shift", "strength" -> "Union[str, Tuple[str, float], None]";
       case "mix" -> "Union[str, Mapping[str, float], None]";
       default -> typeOfKind(option);
