@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * ever runs the jobs of one owner. Thread-safe.
  */
 final class KeptProcess {
-  /** A script submits its next job within this time. */
-  static final Duration MAX_IDLE_TIME = Duration.ofSeconds(30);
+  /** The further nodes of a divided job get the next one only after other jobs, or after its owner has looked at the result. */
+  static final Duration MAX_IDLE_TIME = Duration.ofMinutes(5);
 
   private final Duration maxIdleTime;
   private @Nullable Idle idle;
