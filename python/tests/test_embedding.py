@@ -109,6 +109,7 @@ class ParametersTest(WithFolder):
         random = np.random.default_rng(1)
         excitatory = np.arange(N) % 4 > 0
         weights = (random.random((N, N)) < 0.2) * (1 - np.eye(N)) * random.lognormal(0, 0.5, (N, N)) * np.where(excitatory, 1, -5)
+        weights[np.ix_(excitatory, excitatory)] *= 0.15
         options = small(set={"L": 8, "LX": 8})
         network = entrain.embed(self.folder / "own", RATES, static_wiring=scipy.sparse.csr_matrix(weights), **options)
         np.testing.assert_allclose(network.static_synapses().to_matrix(), weights, rtol=1e-6)
