@@ -40,7 +40,7 @@ class ArrayTest(WithFolder):
     @classmethod
     def setUpClass(cls) -> None:
         super().setUpClass()
-        cls.network = entrain.embed(cls.folder / "array", RATES, **small(nloops=40, trials=10))
+        cls.network = entrain.embed(cls.folder / "array", RATES, **small(nloops=80, trials=10))
 
     def test_should_name_trained_neurons_by_their_columns_and_tell_the_others_apart(self) -> None:
         spikes = self.network.simulate(20, seed=1)
