@@ -52,10 +52,9 @@ public record SimulatedTransfer(double[] inputs, double[] ratesHz, double deadTi
     return new SimulatedTransfer(Arrays.copyOf(keptInputs, last + 1), Arrays.copyOf(keptHz, last + 1), deadTimeMs);
   }
 
-  /** The same function with a multiple of each free rate. */
-  public SimulatedTransfer withFreeRates(double factor) {
-    double[] scaledHz = Arrays.stream(ratesHz).map(rateHz -> rateOfFree(factor * root(rateHz) * root(rateHz), deadTimeMs)).toArray();
-    return new SimulatedTransfer(inputs, scaledHz, deadTimeMs);
+  /** The function of a neuron that needs this much more input for each rate. */
+  public SimulatedTransfer shifted(double current) {
+    return new SimulatedTransfer(Arrays.stream(inputs).map(input -> input + current).toArray(), ratesHz, deadTimeMs);
   }
 
   public double highestHz() {

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Other cells than the default one learn recorded rates. */
 class OtherCellsIT {
@@ -97,6 +99,28 @@ class OtherCellsIT {
     TestJob.run(populateCommand(new TestRequest(), network.toString(), "-n=40", "--spikes=all"), CONTEXT);
     for (double rateHz : ratesHz(network.resolve("spikes.h5"), network)) {
       assertThat(rateHz).isCloseTo(12, withinPercentage(10));
+    }
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"lif", "glif3"})
+  void shouldReachTheRatesIfAllNeuronsOfABalancedNetworkAreTrained(String cell) throws IOException {
+    double[] phases = new Random(1).doubles(800).toArray();
+    double[][] ratesHz = new double[50][];
+    Arrays.setAll(ratesHz, row -> Vectors.of(800, neuron -> 12 * (1 + 0.6 * Math.sin(2 * Math.PI * (row / 50.0 + phases[neuron])))));
+    Path rates = folder.resolve("given.h5");
+    new Hdf5Writer(FileHeader.current("")).array("rates", ratesHz).write(rates);
+    Path network = Files.createDirectory(folder.resolve("network"));
+    Files.writeString(network.resolve("entrain.conf"), """
+        seed = 1, Ncells = 800, K = 100, L = 30, jx = "0.12*sqrtK", cell_model = %s
+        train_duration = 500 ms, stim_on = 200 ms, stim_off = 400 ms, u0_skip_time = 200 ms
+        """.formatted(cell));
+    InitJob.run(populateCommand(new InitRequest(), network.toString(), "--rates=" + rates), CONTEXT);
+    TrainJob.run(new TrainJob.Request(network, TrainOptions.ofLoops(150), false), CONTEXT);
+    TestJob.run(populateCommand(new TestRequest(), network.toString(), "-n=20", "--spikes=all"), CONTEXT);
+    for (double rateHz : ratesHz(network.resolve("spikes.h5"), network)) {
+      assertThat(rateHz).isCloseTo(12, withinPercentage(15));
     }
   }
 

@@ -155,7 +155,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     TargetPlan plan = TargetPlan.generated(tasks);
     SynapseTable plasticSynapses = generator.plasticSynapses(plan, activity);
     List<TaskStimulus> stimulus = generator.stimulus(tasks, ExperimentGenerator.LARGEST_STIMULUS);
-    TargetCurrents currents = plan.currents(config, plugins, constants, staticSynapses, activity, new ArrayList<>());
+    TargetCurrents currents = plan.currents(config, plugins, constants, staticSynapses, activity, false, new ArrayList<>());
     List<NeuronTable> targets = generator.targets("targets", currents, tasks);
     TargetRowsCheck.requireNumbers(targets, plan, config.generators().targets().plugin());
     List<SparseRates> rates = generator.feedForwardRates(FeedForwardPlan.generated(), tasks);

@@ -126,11 +126,12 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
    * Computes the target currents.
    *
    * @param staticSynapses null if there are none
+   * @param simulated whether transfer functions are simulated also for the cells of Ricciardi's formula
    * @param notes receives notes for the user about the conversion, one line each
    */
   public TargetCurrents currents(
       ExperimentConfig config, PluginLoader plugins, NeuronConstants constants, @Nullable SynapseTable staticSynapses,
-      InitialActivity activity, List<String> notes) {
+      InitialActivity activity, boolean simulated, List<String> notes) {
     if (recording.isEmpty()) {
       return plugins.load(TargetCurrents.class, config.generators().targets(), config, config.generators().targets(), activity);
     }
@@ -139,7 +140,7 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     return switch (recorded.source().activity()) {
       case Activity.Currents() -> recorded.unconverted();
       case Activity.Rates rates -> {
-        TransferFunction[] transfers = transfers(config, recorded, rates.sigma(), constants, staticSynapses, activity, notes);
+        TransferFunction[] transfers = transfers(config, recorded, rates.sigma(), constants, staticSynapses, activity, simulated, notes);
         yield converted(config, recorded, rates, constants, transfers, notes);
       }
     };
@@ -162,17 +163,19 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
 
   private TransferFunction[] transfers(
       ExperimentConfig config, Recording recorded, Sigma sigma, NeuronConstants constants, @Nullable SynapseTable staticSynapses,
-      InitialActivity activity, List<String> notes) {
+      InitialActivity activity, boolean simulated, List<String> notes) {
+    boolean formula = !simulated && TransferFunctions.haveFormula(config);
+    double[] sigmas = sigmas(config, sigma, formula, recorded.tables(), activity, notes);
+    if (formula) {
+      return TransferFunctions.formula(config, sigmas);
+    }
+    notes.add("the cells were simulated with constant currents and noise, to find those with which they fire at their recorded rates");
     RecordedUnits units = RecordedUnits.of(config);
     int[] neurons = IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) || isTrained(neuron)).toArray();
-    SynapticNoise synaptic = null;
-    if (!TransferFunctions.haveFormula(config)) {
-      notes.add("the cells were simulated with constant currents and noise, to find those with which they fire at their recorded rates");
-      if (staticSynapses != null && sigma instanceof Sigma.Measured) {
-        synaptic = new SynapticNoise(config, staticSynapses, expectedSpikes(config, recorded.tables(), activity));
-      }
-    }
-    return TransferFunctions.of(config, constants, sigmas(config, sigma, recorded.tables(), activity, notes), synaptic, neurons);
+    SynapticNoise synaptic = staticSynapses != null && sigma instanceof Sigma.Measured
+        ? new SynapticNoise(config, staticSynapses, expectedSpikes(config, recorded.tables(), activity))
+        : null;
+    return TransferFunctions.of(config, constants, sigmas, synaptic, neurons);
   }
 
   /** The spikes of each neuron in a trial: at its mean recorded rate if it is trained, and otherwise as in the initial pass. */
@@ -193,10 +196,10 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
   }
 
   private static double[] sigmas(
-      ExperimentConfig config, Sigma source, RecordedTables tables, InitialActivity activity, List<String> notes) {
+      ExperimentConfig config, Sigma source, boolean formula, RecordedTables tables, InitialActivity activity, List<String> notes) {
     double[] sigma = new double[config.population().neurons()];
     switch (source) {
-      case Sigma.Measured() when !TransferFunctions.haveFormula(config) -> sigma = ConstantsFactory.noiseStrength(config);
+      case Sigma.Measured() when !formula -> sigma = ConstantsFactory.noiseStrength(config);
       case Sigma.Measured() -> {
         sigma = TransferFunctions.measuredSigmas(config, activity);
         if (config.dynamics().synapses().k() == 0) {

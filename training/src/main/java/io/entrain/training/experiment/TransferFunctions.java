@@ -54,7 +54,7 @@ public final class TransferFunctions {
    */
   static TransferFunction[] of(
       ExperimentConfig config, NeuronConstants constants, double[] sigmas, @Nullable SynapticNoise synaptic, int[] neurons) {
-    if (haveFormula(config) || neurons.length == 0) {
+    if (synaptic == null && haveFormula(config) || neurons.length == 0) {
       return formula(config, sigmas);
     }
     NoiseModel model = config.dynamics().noise().model();

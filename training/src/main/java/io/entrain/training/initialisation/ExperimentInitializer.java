@@ -53,17 +53,13 @@ public final class ExperimentInitializer {
   private final TargetDivision division;
   private final ProgressListener progress;
   private final ExperimentGenerator generator;
-  /** The activity of the untrained network around an embedded recording; null if there is none. */
-  private final StaticNetwork.@Nullable Activity around;
 
   public ExperimentInitializer(ExperimentDirectory directory, TargetDivision division, ProgressListener progress) {
-    this(directory, directory.loaded().experiment(), division, progress, null);
+    this(directory, directory.loaded().experiment(), division, progress);
   }
 
   private ExperimentInitializer(
-      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress,
-      StaticNetwork.@Nullable Activity around) {
-    this.around = around;
+      ExperimentDirectory directory, ExperimentConfig config, TargetDivision division, ProgressListener progress) {
     this.directory = directory;
     this.config = config;
     this.division = division;
@@ -95,14 +91,14 @@ public final class ExperimentInitializer {
     ExperimentConfig chosen = options.neurons().embedded()
         ? Embedding.withSigns(config, options.wiring())
         : config.with(WiringChoice.population(config.population(), options.wiring(), known));
-    return new ExperimentInitializer(directory, chosen, division, progress, options.neurons().embedded() ? untrained.get() : null)
-        .run(options, all.restrictedTo(neurons), inputs, neurons, notes, otherFiles);
+    return new ExperimentInitializer(directory, chosen, division, progress)
+        .run(options, all.restrictedTo(neurons), inputs, neurons, untrained, notes, otherFiles);
   }
 
   /** {@code notes}: notes for the user; more are added. */
   private InitReport run(
-      InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, List<String> notes,
-      Consumer<ExperimentFiles> otherFiles) {
+      InitOptions options, TargetPlan plan, FeedForwardPlan inputs, AttributeTable neurons, Supplier<StaticNetwork.Activity> untrained,
+      List<String> notes, Consumer<ExperimentFiles> otherFiles) {
     WiringChoice wiring = new WiringChoice(
         config, generator, options.wiring(), neurons,
         options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
@@ -111,7 +107,7 @@ public final class ExperimentInitializer {
     return directory.files().replace(files -> {
       files.writeNeurons(neurons);
       NeuronAttributes.note(neurons).ifPresent(notes::add);
-      InitReport report = write(files, plan, inputs, constants, options, wiring, stimulations, notes);
+      InitReport report = write(files, plan, inputs, constants, options, wiring, stimulations, untrained, notes);
       otherFiles.accept(files);
       return report;
     });
@@ -125,6 +121,7 @@ public final class ExperimentInitializer {
       InitOptions options,
       WiringChoice wiring,
       List<Stimulation> stimulations,
+      Supplier<StaticNetwork.Activity> untrained,
       List<String> notes) {
     @Nullable SynapseTable staticSynapses = wiring.staticSynapses();
     if (staticSynapses != null) {
@@ -154,9 +151,10 @@ public final class ExperimentInitializer {
     Function<List<NeuronTable>, Experiment> draft = tables -> Experiment.of(
         config, constants, staticSynapses, plasticSynapses, options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
         Experiment.taskTables(stimulus, tables, feedForwardRates, stimulations));
-    TargetCurrents currents = currents(plan, constants, staticSynapses, activity, options.threads(), notes);
-    if (around != null && currents instanceof RateTargets assumed) {
-      currents = assumed.with(PilotTraining.correct(assumed, draft.apply(targets(plan, assumed)), options.threads(), progress));
+    TargetCurrents currents = currents(plan, options, constants, staticSynapses, activity, untrained, notes);
+    if (currents instanceof RateTargets assumed && needsPilot(options)) {
+      currents = PilotTraining.correct(assumed, each -> draft.apply(targets(plan, each)), options.threads(), progress);
+      notes.add("these currents are then corrected until the neurons have their recorded mean rates in a pilot training");
     }
     if (currents instanceof RateTargets ofRates) {
       TransferFile.write(files, ofRates.transfers());
@@ -215,24 +213,28 @@ public final class ExperimentInitializer {
     return activity;
   }
 
-  /** Whether so few neurons of a balanced network learn rates that the untrained network shows their noise, and no sigma is given. */
-  private boolean keepsItsNoise(TargetPlan plan) {
-    int neurons = config.population().neurons();
-    return config.dynamics().synapses().k() > 0 && config.dynamics().learning().rule() != LearningRule.ORIGINAL
-        && plan.recording().orElseThrow().source().activity() instanceof TargetSource.Activity.Rates(var sigma, boolean subtracted)
-        && sigma instanceof TargetSource.Sigma.Measured && subtracted
-        && 2 * IntStream.range(0, neurons).filter(plan::isTrained).count() <= neurons;
+  /** Whether rates are learned in the noise of static synapses, unless the user asks for the conversion of the original. */
+  private boolean needsPilot(InitOptions options) {
+    return options.neurons().embedded()
+        || config.dynamics().synapses().k() > 0 && config.dynamics().learning().rule() != LearningRule.ORIGINAL
+            && options.targets() != null
+            && options.targets().activity() instanceof TargetSource.Activity.Rates(TargetSource.Sigma.Measured _, boolean subtracted)
+            && subtracted;
   }
 
+  /** If few neurons of a balanced network are trained, they keep about its noise. Otherwise, their recorded rates determine it. */
   private TargetCurrents currents(
-      TargetPlan plan, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity, int threads,
-      List<String> notes) {
+      TargetPlan plan, InitOptions options, NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitialActivity activity,
+      Supplier<StaticNetwork.Activity> untrained, List<String> notes) {
     progress.advanced("targets", 0, 1);
-    TargetCurrents currents = plan.currents(config, directory.plugins(), constants, staticSynapses, activity, notes);
-    if (currents instanceof RateTargets assumed && (around != null || keepsItsNoise(plan))) {
-      StaticNetwork.Activity untrained =
-          around != null ? around : StaticNetwork.measure(config, constants, staticSynapses, threads, progress);
-      currents = assumed.with(MeasuredTransfers.of(assumed.transfers(), plan::isTrained, untrained, config));
+    boolean embedded = options.neurons().embedded();
+    boolean few = embedded || 2 * IntStream.range(0, constants.neurons()).filter(plan::isTrained).count() <= constants.neurons();
+    TargetCurrents currents =
+        plan.currents(config, directory.plugins(), constants, staticSynapses, activity, needsPilot(options) && !few, notes);
+    if (currents instanceof RateTargets assumed && needsPilot(options) && few) {
+      StaticNetwork.Activity measured =
+          embedded ? untrained.get() : StaticNetwork.measure(config, constants, staticSynapses, options.threads(), progress);
+      currents = assumed.with(MeasuredTransfers.of(assumed.transfers(), plan::isTrained, measured, config));
       notes.add("the currents for the recorded rates are then corrected by the rates that the neurons have in the untrained network");
     }
     return currents;

@@ -1,6 +1,7 @@
 package io.entrain.training.initialisation;
 
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.PopulationConfig;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.RicciardiTransfer;
 import io.entrain.input.SimulatedTransfer;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Corrects transfer functions by what their neurons do in the untrained balanced network. These functions assume a noise that depends on
@@ -60,28 +62,36 @@ final class MeasuredTransfers {
         points.add(new Point(root * root, shift));
       }
     }
-    if (!points.isEmpty()) {
-      points.add(new Point(UNSHIFTED * points.getLast().rateHz, 0));
+    if (points.isEmpty()) {
+      points.add(new Point(LOWEST_HZ, 0));
     }
+    points.add(new Point(UNSHIFTED * points.getLast().rateHz, 0));
   }
 
   /** Returns the corrected function of each neuron of the network. Of simulated functions, only those of trained neurons are known. */
   static TransferFunction[] of(TransferFunction[] assumed, IntPredicate trained, StaticNetwork.Activity activity, ExperimentConfig config) {
-    IntStream neurons =
-        config.population().excitatoryNeurons().stream()
-            .filter(neuron -> trained.test(neuron) || assumed[neuron] instanceof RicciardiTransfer);
-    MeasuredTransfers measured = new MeasuredTransfers(assumed, neurons, activity);
-    if (measured.points.isEmpty()) {
-      return assumed;
-    }
-    Map<List<Double>, TransferFunction> ofKinds = new HashMap<>();
     TransferFunction[] corrected = assumed.clone();
-    Arrays.setAll(
-        corrected,
-        neuron -> ofKinds.computeIfAbsent(
+    for (int[] neurons : populations(config, _ -> true)) {
+      IntStream known = Arrays.stream(neurons).filter(neuron -> trained.test(neuron) || assumed[neuron] instanceof RicciardiTransfer);
+      MeasuredTransfers measured = new MeasuredTransfers(assumed, known, activity);
+      Map<List<Double>, TransferFunction> ofKinds = new HashMap<>();
+      for (int neuron : neurons) {
+        corrected[neuron] = ofKinds.computeIfAbsent(
             List.of(assumed[neuron].meanInput(LOWEST_HZ), assumed[neuron].rateAboveRest(1)),
-            _ -> measured.shifted(assumed[neuron], config.dynamics().cell().lif().refracMs(), config.time().dtMs())));
+            _ -> measured.shifted(assumed[neuron], config.dynamics().cell().lif().refracMs(), config.time().dtMs()));
+      }
+    }
     return corrected;
+  }
+
+  /** The chosen excitatory neurons, and the inhibitory ones, which get more noise. A population without any is left out. */
+  static List<int[]> populations(ExperimentConfig config, IntPredicate chosen) {
+    PopulationConfig population = config.population();
+    return Stream.of(true, false)
+        .map(
+            excitatory -> IntStream.range(0, population.neurons()).filter(chosen).filter(i -> population.isExcitatory(i) == excitatory)
+                .toArray())
+        .filter(neurons -> neurons.length > 0).toList();
   }
 
   private TransferFunction shifted(TransferFunction cell, double refractoryMs, double stepMs) {

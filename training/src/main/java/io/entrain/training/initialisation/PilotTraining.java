@@ -1,6 +1,7 @@
 package io.entrain.training.initialisation;
 
 import io.entrain.cell.NeuronConstants;
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
@@ -18,78 +19,125 @@ import io.entrain.network.NeuronRange;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TaskTables;
-import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Locale;
+import java.util.function.Function;
 
 /**
- * Corrects the mean rate of embedded neurons by a short training. Their plastic synapses add noise, and their new rates change that of the
- * other neurons, so they fire more or less than the untrained network has shown. One factor for all of them needs few trials.
+ * Corrects the mean rates of the trained neurons of a balanced network by short trainings. Their plastic synapses add noise, and their new
+ * rates change that of the other neurons, so no transfer function of single cells predicts how fast they fire. Each round trains the draft
+ * anew, and shifts the functions of each population by one current, which needs few trials.
  */
 final class PilotTraining {
   private static final String STREAM = "embedding pilot";
-
   /** Each condition is trained for this time, within these numbers of loops. After 30 s, rates would still be a tenth too high. */
   private static final double TRAINED_MS = 75_000;
   private static final int MIN_LOOPS = 25;
   private static final int MAX_LOOPS = 150;
-
+  private static final int MAX_CONDITIONS = 4;
   /** So many trials of each condition follow with frozen weights, for each of its loops. */
   private static final double TRIALS_PER_LOOP = 0.3;
+  /** Trainings with the same targets differ by about this factor in their rates, so the search ends there. */
+  private static final double WANTED_FACTOR = 1.1;
+  /** An unstable network can hit its rates by chance, so the round before must not have missed them by a larger factor. */
+  private static final double MAX_FACTOR_BEFORE = 1.3;
+  private static final int MAX_ROUNDS = 10;
+  /** Both rates are raised by this one, so that the few spikes of nearly silent neurons give no large factor. */
+  private static final double NEGLIGIBLE_HZ = 0.2;
 
-  /** Faster neurons make more noise for each other, so a change of their targets changes their rate about so many times as much. */
-  private static final double AMPLIFICATION = 1.8;
+  /** The trained neurons of a population, and their mean rates in the pilot and in the recording. */
+  private record Population(int[] neurons, boolean excitatory, double networkHz, double recordedHz) {
+    /** The error in the square root of the rate, which is about linear in the current. */
+    double error() {
+      return Math.sqrt(networkHz + NEGLIGIBLE_HZ) - Math.sqrt(recordedHz + NEGLIGIBLE_HZ);
+    }
 
-  /** A larger error has another cause than the noise, which other targets would not remove. */
-  private static final double MAX_FACTOR = 2;
+    double factor() {
+      return (Math.max(networkHz, recordedHz) + NEGLIGIBLE_HZ) / (Math.min(networkHz, recordedHz) + NEGLIGIBLE_HZ);
+    }
+
+    /** Returns the function with which a neuron is to have a square root of its mean rate that is higher by {@code step}. */
+    SimulatedTransfer raised(SimulatedTransfer curve, double step) {
+      double rateHz = Math.min(recordedHz + NEGLIGIBLE_HZ, curve.highestHz());
+      double currentPerRoot = (curve.meanInput(rateHz) - curve.meanInput(rateHz / 4)) / (Math.sqrt(rateHz) / 2);
+      return curve.shifted(step * currentPerRoot);
+    }
+  }
 
   private PilotTraining() {}
 
-  /** Returns the transfer functions with which the draft will fire at its recorded rates. {@code assumed}: those of its targets. */
-  static TransferFunction[] correct(RateTargets assumed, Experiment draft, int threads, ProgressListener progress) {
-    double measured = Math.clamp(rateFactor(assumed, draft, threads, progress), 1 / MAX_FACTOR, MAX_FACTOR);
-    double factor = StrictMath.pow(measured, 1 / AMPLIFICATION);
-    IdentityHashMap<TransferFunction, TransferFunction> scaled = new IdentityHashMap<>();
-    return Arrays.stream(assumed.transfers())
-        .map(each -> each instanceof SimulatedTransfer curve ? scaled.computeIfAbsent(curve, _ -> curve.withFreeRates(factor)) : each)
-        .toArray(TransferFunction[]::new);
+  /**
+   * Returns the targets with which the network will fire at its recorded rates.
+   *
+   * @param assumed with simulated transfer functions
+   * @param draft makes the network that learns some targets
+   * @throws ConfigException if no targets make it fire at these rates
+   */
+  static RateTargets correct(RateTargets assumed, Function<RateTargets, Experiment> draft, int threads, ProgressListener progress) {
+    BroydenSearch search = new BroydenSearch();
+    RateTargets targets = assumed;
+    Population before = null;
+    for (int round = 1;; round++) {
+      List<Population> populations = train(targets, draft.apply(targets), threads, "pilot training " + round, progress);
+      double[] steps = search.step(populations.stream().mapToDouble(Population::error).toArray());
+      TransferFunction[] transfers = targets.transfers().clone();
+      for (int i = 0; i < steps.length; i++) {
+        for (int neuron : populations.get(i).neurons) {
+          transfers[neuron] = populations.get(i).raised((SimulatedTransfer) transfers[neuron], steps[i]);
+        }
+      }
+      Population worst = Collections.max(populations, Comparator.comparingDouble(Population::factor));
+      Population missed = before != null && worst.factor() <= WANTED_FACTOR ? before : worst;
+      if (worst.factor() <= WANTED_FACTOR && missed.factor() <= MAX_FACTOR_BEFORE) {
+        // Two populations amplify a difference between their steps, so only a single one gets a step that is not tried.
+        return steps.length == 1 ? targets.with(transfers) : targets;
+      } else if (round == MAX_ROUNDS) {
+        String message = "%s: the %s neurons have %.3g Hz, but still fire at %.3g Hz after %d pilot trainings; give them more plastic"
+            + " inputs (L), or weaken the static synapses";
+        String kind = missed.excitatory ? "excitatory" : "inhibitory";
+        throw new ConfigException(String.format(Locale.ROOT, message, assumed.origin(), kind, missed.recordedHz, missed.networkHz, round));
+      }
+      targets = targets.with(transfers);
+      before = worst;
+    }
   }
 
-  /** The spikes of the trained neurons in the conditions without a stimulation, as a multiple of the recorded ones. */
-  private static double rateFactor(RateTargets targets, Experiment draft, int threads, ProgressListener progress) {
+  /** Trains the first conditions without a stimulation, and returns the populations that have trained neurons. */
+  private static List<Population> train(RateTargets targets, Experiment draft, int threads, String phase, ProgressListener progress) {
     ExperimentConfig config = draft.config();
     NeuronConstants constants = draft.model().constants();
     NeuronRange all = new NeuronRange(0, constants.neurons());
     NetworkPart network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
-    List<TaskTables> trained = draft.trainedTasks();
-    int loopsPerTask = Math.clamp(Math.round(TRAINED_MS / config.time().trainDurationMs()), MIN_LOOPS, MAX_LOOPS);
-    int loops = loopsPerTask * trained.size();
-    for (int loop = 0; loop < loops; loop++) {
-      progress.advanced("pilot training", loop, loops);
-      TaskTables tables = trained.get(loop % trained.size());
-      network.run(TrialKind.TRAINING, new RandomTrialInputs(config, constants, STREAM, loop, tables, 0), TrialObserver.NONE);
-    }
-    int trials = (int) Math.ceil(TRIALS_PER_LOOP * loopsPerTask);
-    int[] neurons = IntStream.range(0, all.size()).filter(draft::isTrained).toArray();
+    List<TaskTables> tasks = draft.tasks().stream().takeWhile(task -> task.stimulation().isEmpty()).limit(MAX_CONDITIONS).toList();
+    int loops = tasks.size() * Math.clamp(Math.round(TRAINED_MS / config.time().trainDurationMs()), MIN_LOOPS, MAX_LOOPS);
+    int trials = tasks.size() * (int) Math.ceil(TRIALS_PER_LOOP * loops / tasks.size());
     SpikeCounter counter = new SpikeCounter(config.time().stimOffStep(), new double[all.size()]);
-    double[] ratesHz = new double[config.time().targetRows()];
-    double recordedSpikes = 0;
-    for (int task = 0; task < draft.tasks().size(); task++) {
-      TaskTables tables = draft.tasks().get(task);
-      if (tables.stimulation().isEmpty()) {
-        for (int trial = 0; trial < trials; trial++) {
-          progress.advanced("pilot training", loops, loops);
-          network
-              .run(TrialKind.TEST, new RandomTrialInputs(config, constants, STREAM, loops + task * trials + trial, tables), _ -> counter);
-        }
-        for (int neuron : neurons) {
-          targets.rates().draw(task, neuron, ratesHz);
-          recordedSpikes += trials * Vectors.mean(ratesHz) * config.time().trainDurationMs() / 1000;
-        }
+    for (int trial = 0; trial < loops + trials; trial++) {
+      progress.advanced(phase, trial, loops + trials);
+      TaskTables tables = tasks.get(trial % tasks.size());
+      if (trial < loops) {
+        network.run(TrialKind.TRAINING, new RandomTrialInputs(config, constants, STREAM, trial, tables, 0), TrialObserver.NONE);
+      } else {
+        network.run(TrialKind.TEST, new RandomTrialInputs(config, constants, STREAM, trial, tables), _ -> counter);
       }
     }
-    return recordedSpikes > 0 ? Vectors.sum(Vectors.select(counter.counts, neurons)) / recordedSpikes : 1;
+    double[] recordedHz = new double[all.size()];
+    double[] rowsHz = new double[config.time().targetRows()];
+    for (int task = 0; task < tasks.size(); task++) {
+      for (int neuron = 0; neuron < all.size(); neuron++) {
+        targets.rates().draw(task, neuron, rowsHz);
+        recordedHz[neuron] += Vectors.mean(rowsHz) / tasks.size();
+      }
+    }
+    double countedS = trials * config.time().trainDurationMs() / 1000;
+    return MeasuredTransfers.populations(config, draft::isTrained).stream()
+        .map(
+            neurons -> new Population(
+                neurons, config.population().isExcitatory(neurons[0]), Vectors.mean(Vectors.select(counter.counts, neurons)) / countedS,
+                Vectors.mean(Vectors.select(recordedHz, neurons))))
+        .toList();
   }
 
   /** Counts the spikes after a step. Threads can share it, because each has other neurons. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.DataFileException;
@@ -95,6 +96,15 @@ class RecordedTargetsTest {
     TestOptions options = new TestOptions(1, new int[] {0}, null, 1);
     assertThat(LocalExperiment.open(directory.resolve("e")).test(options, ProgressListener.NONE).recordedRates())
         .isTrue();
+  }
+
+  @Test
+  void shouldRefuseRatesThatABalancedNetworkCannotLearn() throws IOException {
+    SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "penlambda = 1e6");
+    TargetSource rates = TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), table("r.h5", ROWS, 100, 80));
+    assertThatThrownBy(() -> experiment.init(rates)).isInstanceOf(ConfigException.class)
+        .hasMessageContainingAll("r.h5: the ", " neurons have 80.0 Hz, but still fire at ", "after 10 pilot trainings");
+    assertThat(experiment.file("utarg.h5")).doesNotExist();
   }
 
   @Test
