@@ -75,7 +75,7 @@ def train(directory: Path, way: str, loops: int) -> float:
         seconds = [float(row["elapsed_s"]) for row in csv.DictReader(file)]
     if len(seconds) != loops:
         raise RuntimeError(f"{directory}: has {len(seconds)} of {loops} loops")
-    return statistics.median(seconds[-max(2, loops // (4 if way == "default" else 2)):])
+    return statistics.median(seconds[-max(2, loops // 2):])
 
 
 def measure(work: Path, neurons: int, ways: List[str], rounds: int) -> Dict[str, List[float]]:
@@ -89,9 +89,7 @@ def measure(work: Path, neurons: int, ways: List[str], rounds: int) -> Dict[str,
         for way in ways:
             directory = work / "runs" / f"{neurons}-{way}-{number}"
             shutil.copytree(original, directory, copy_function=os.link)
-            # A run needs time to try both sizes.
-            loops = network.loops if way != "default" else max(24, round(45 / min(times[-1] for times in seconds.values() if times)))
-            seconds[way].append(train(directory, way, loops))
+            seconds[way].append(train(directory, way, network.loops))
             print(f"{neurons} neurons, {way}: {seconds[way][-1]:.3f} s", flush=True)
             shutil.rmtree(directory)
     return seconds
@@ -162,8 +160,8 @@ def main() -> None:
     if given.fit:
         report_fit(Stages(**json.loads(given.fit.read_text())))
         return
-    if given.ways[0] == "default" or not set(given.neurons) <= set(NETWORKS):
-        parser.error(f"the first way must not be 'default', and the networks have {list(NETWORKS)} neurons")
+    if not set(given.neurons) <= set(NETWORKS):
+        parser.error(f"the networks have {list(NETWORKS)} neurons")
     with tempfile.TemporaryDirectory() as folder:
         work = Path(folder)
         (work / "runs").mkdir()
