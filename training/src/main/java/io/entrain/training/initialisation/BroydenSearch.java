@@ -20,7 +20,7 @@ final class BroydenSearch {
 
   private @Nullable Round last;
 
-  /** Returns the next step of each population. {@code measured}: their errors after the last step, which must not have been 0. */
+  /** Returns the next step of each population. {@code measured}: their errors after the last step. */
   double[] step(double... measured) {
     DMatrixRMaj errors = new DMatrixRMaj(measured);
     DMatrixRMaj jacobian = CommonOps_DDRM.identity(measured.length);

@@ -81,6 +81,9 @@ final class PilotTraining {
     Population before = null;
     for (int round = 1;; round++) {
       List<Population> populations = train(targets, draft.apply(targets), threads, "pilot training " + round, progress);
+      if (populations.isEmpty()) {
+        return targets;
+      }
       double[] steps = search.step(populations.stream().mapToDouble(Population::error).toArray());
       TransferFunction[] transfers = targets.transfers().clone();
       for (int i = 0; i < steps.length; i++) {
@@ -132,7 +135,7 @@ final class PilotTraining {
       }
     }
     double countedS = trials * config.time().trainDurationMs() / 1000;
-    return MeasuredTransfers.populations(config, draft::isTrained).stream()
+    return MeasuredTransfers.populations(config, neuron -> draft.isTrained(neuron) && !Double.isNaN(recordedHz[neuron])).stream()
         .map(
             neurons -> new Population(
                 neurons, config.population().isExcitatory(neurons[0]), Vectors.mean(Vectors.select(counter.counts, neurons)) / countedS,

@@ -108,6 +108,13 @@ class RecordedTargetsTest {
   }
 
   @Test
+  void shouldCorrectNoRatesOfNeuronsWithoutPlasticSynapses() throws IOException {
+    SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "L = 0");
+    experiment.init(TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), table("r.h5", ROWS, 100, 80)));
+    assertThat(experiment.file("utarg.h5")).exists();
+  }
+
+  @Test
   void shouldRefuseRatesThatCannotBeReached() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "refrac = 5 ms");
     assertThatThrownBy(() -> experiment.init(TargetSources.of(RATES, table("low.h5", ROWS, 100, 4), table("high.h5", ROWS, 100, 195.5))))
