@@ -39,7 +39,7 @@ class LargeJobsIT {
       """;
   /** Without learning, this network would fit into the heap. */
   private static final List<String> HEAP = List.of("-Xmx192m", "-Dentrain.job.sharded-trials=true");
-  private static final List<String> INIT = List.of("init", "--rates", "recorded.h5");
+  private static final List<String> INIT = List.of("init", "--rates", "recorded.h5", "--sigma", "0.3");
   private static final List<String> TEST = List.of("test", "-n", "8", "--no-plot", "--spikes", "all");
   private static final List<String> PERTURB = List.of("perturb", "--cut", "from.neuron < 500", "-n", "3", "--no-plot");
 
