@@ -112,7 +112,15 @@ final class PilotTraining {
     ExperimentConfig config = draft.config();
     NeuronConstants constants = draft.model().constants();
     NeuronRange all = new NeuronRange(0, constants.neurons());
-    NetworkPart network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
+    NetworkPart network;
+    try {
+      network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
+    } catch (OutOfMemoryError e) {
+      throw new ConfigException(
+          targets.origin() + ": the pilot training of this balanced network does not fit into the memory of one process; give it a larger"
+              + " heap, or give `sigma` for targets whose rates are not checked",
+          e);
+    }
     List<TaskTables> tasks = draft.tasks().stream().takeWhile(task -> task.stimulation().isEmpty()).limit(MAX_CONDITIONS).toList();
     int loops = tasks.size() * Math.clamp(Math.round(TRAINED_MS / config.time().trainDurationMs()), MIN_LOOPS, MAX_LOOPS);
     int trials = tasks.size() * (int) Math.ceil(TRIALS_PER_LOOP * loops / tasks.size());
