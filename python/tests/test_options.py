@@ -79,8 +79,8 @@ CASES = {
     "embed": [
         Case(None, dict(fold=2, seed=1, set=EMBEDDING, nloops=4, ntrials=2, format="svg", connect="from.role == 'trained'")),
         Case(None, dict(
-            dataset="rates", time_axis="first", rows="2:11", bin="20ms", seed=1, set=EMBEDDING, nloops=2, ntrials=2,
-            static_wiring="synapses.csv")),
+            dataset="rates", time_axis="first", rows="2:11", bin="20ms", seed=1, set=EMBEDDING + ", wpee = 0.5, X_bale = 0.4", nloops=2,
+            ntrials=2, static_wiring="synapses.csv")),
     ],
     "sweep": [Case("plain", dict(set="penlambda = 0.4, 0.8", seeds=2, nloops=2, ntrials=2, format="svg"))],
     "train": [
