@@ -82,7 +82,7 @@ class SweepCommandIT {
     }
     Path file = temporary.resolve("rates.h5");
     new Hdf5Writer(FileHeader.current("")).floats("rates", rates, ROWS, NEURONS).write(file);
-    assertThat(CommandRun.of("init", data, "--rates", file, "--threads", 1).code()).isZero();
+    assertThat(CommandRun.of("init", data, "--rates", file, "--sigma", 0.3, "--threads", 1).code()).isZero();
     CommandRun run = sweep(data);
     assertThat(run.code()).as(run.err()).isZero();
     try (Hdf5File learned = Hdf5File.open(data.resolve("sweep/seed=1/rates.h5"))) {
