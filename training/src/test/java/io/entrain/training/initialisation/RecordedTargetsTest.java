@@ -102,7 +102,8 @@ class RecordedTargetsTest {
   void shouldRefuseRatesThatABalancedNetworkCannotLearn() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "penlambda = 1e6");
     TargetSource rates = TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), table("r.h5", ROWS, 100, 80));
-    assertThatThrownBy(() -> experiment.init(rates)).isInstanceOf(ConfigException.class)
+    LocalExperiment opened = LocalExperiment.open(directory.resolve("e"));
+    assertThatThrownBy(() -> opened.init(new InitOptions(0, rates, 1), ProgressListener.NONE)).isInstanceOf(ConfigException.class)
         .hasMessageContainingAll("r.h5: the ", " neurons have 80.0 Hz, but still fire at ", "after 10 pilot trainings");
     assertThat(experiment.file("utarg.h5")).doesNotExist();
   }
@@ -110,7 +111,8 @@ class RecordedTargetsTest {
   @Test
   void shouldCorrectNoRatesOfNeuronsWithoutPlasticSynapses() throws IOException {
     SmallExperiment experiment = new SmallExperiment(directory.resolve("e"), "L = 0");
-    experiment.init(TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), table("r.h5", ROWS, 100, 80)));
+    TargetSource rates = TargetSources.of(new Activity.Rates(new Sigma.Measured(), true), table("r.h5", ROWS, 100, 80));
+    LocalExperiment.open(directory.resolve("e")).init(new InitOptions(0, rates, 1), ProgressListener.NONE);
     assertThat(experiment.file("utarg.h5")).exists();
   }
 
