@@ -80,7 +80,7 @@ class PooledFitIT {
   void shouldRefuseAnEventWhoseTimeDependsOnTheSession() {
     Path recording = data.pooled(bySide(), withGo("a", 0.2), withGo("b", 0.3)).file();
     Path network = folder.resolve("network");
-    Entrain.create(network, "Ncells = 8", "pree = 0.5", "train_duration = 500 ms", "learn_every = 20 ms")
+    Entrain.create(network, "Ncells = 8", "pree = 0.5", "train_duration = 500 ms", "learn_every = 20 ms", "learning = original")
         .init(InitOptions.rates(recording));
     Path table = data.table("scan", "silence,from", List.of("1:2,cue", "1:2,go+10ms"));
     Change silence = new Change.Silence("1:2");
