@@ -98,7 +98,7 @@ final class PilotTraining {
         return steps.length == 1 ? targets.with(transfers) : targets;
       } else if (round == MAX_ROUNDS) {
         String message = "%s: the %s neurons have %.3g Hz, but still fire at %.3g Hz after %d pilot trainings; give them more plastic"
-            + " inputs (L), or weaken the static synapses";
+            + " inputs (L), or change the static synapses (g) or the external input (X_bale, X_bali)";
         String kind = missed.excitatory ? "excitatory" : "inhibitory";
         throw new ConfigException(String.format(Locale.ROOT, message, assumed.origin(), kind, missed.recordedHz, missed.networkHz, round));
       }
