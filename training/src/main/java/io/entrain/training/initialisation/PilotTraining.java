@@ -80,7 +80,14 @@ final class PilotTraining {
     RateTargets targets = assumed;
     Population before = null;
     for (int round = 1;; round++) {
-      List<Population> populations = train(targets, draft.apply(targets), threads, "pilot training " + round, progress);
+      List<Population> populations;
+      try {
+        populations = train(targets, draft.apply(targets), threads, "pilot training " + round, progress);
+      } catch (OutOfMemoryError _) {
+        throw new ConfigException(
+            assumed.origin() + ": the pilot training of this balanced network does not fit into the memory of one process; give it a"
+                + " larger heap, or give `sigma` for targets whose rates are not checked");
+      }
       if (populations.isEmpty()) {
         return targets;
       }
@@ -112,15 +119,7 @@ final class PilotTraining {
     ExperimentConfig config = draft.config();
     NeuronConstants constants = draft.model().constants();
     NeuronRange all = new NeuronRange(0, constants.neurons());
-    NetworkPart network;
-    try {
-      network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
-    } catch (OutOfMemoryError e) {
-      throw new ConfigException(
-          targets.origin() + ": the pilot training of this balanced network does not fit into the memory of one process; give it a larger"
-              + " heap, or give `sigma` for targets whose rates are not checked",
-          e);
-    }
+    NetworkPart network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
     List<TaskTables> tasks = draft.tasks().stream().takeWhile(task -> task.stimulation().isEmpty()).limit(MAX_CONDITIONS).toList();
     int loops = tasks.size() * Math.clamp(Math.round(TRAINED_MS / config.time().trainDurationMs()), MIN_LOOPS, MAX_LOOPS);
     int trials = tasks.size() * (int) Math.ceil(TRIALS_PER_LOOP * loops / tasks.size());
