@@ -88,7 +88,7 @@ class OverviewRecorderTest {
         AttributeTable.ofRows(NEURONS), AttributeTable.ofRows(0), List.of("side=left"), new Timing(-0.1, 0.01, ROWS), List.of(rates(5)),
         List.of(), Optional.empty(), List.of(), "{\"settings\": {\"align\": \"tone_time\", \"smooth\": \"none\"}}")
         .write(recording, List.of(rates(10)));
-    TargetSource.Activity activity = new TargetSource.Activity.Rates(new TargetSource.Sigma.Measured(), true);
+    TargetSource.Activity activity = new TargetSource.Activity.Rates(new TargetSource.Sigma.Given(0.3), true);
     new SmallExperiment(directory, "").init(TargetSources.of(activity, recording));
     TestResults results = test(1);
     assertThat(results.tasks().getFirst().targetRateHz(0)).containsOnly(5);
