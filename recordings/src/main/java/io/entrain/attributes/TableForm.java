@@ -49,7 +49,9 @@ record TableForm(char separator, int titles, Optional<NumberForm> numbers, boole
     char best = ',';
     long most = 0;
     for (char separator : SEPARATORS) {
-      long regular = regular(rows(text, separator));
+      List<List<String>> rows = rows(text, separator);
+      // Below a single word, spaces belong to the cells of one column, such as area == 'SST'.
+      long regular = separator == ' ' && !rows.isEmpty() && rows.getFirst().size() == 1 ? 0 : regular(rows);
       if (regular > most) {
         best = separator;
         most = regular;

@@ -52,6 +52,12 @@ class AttributeCsvTest {
   }
 
   @Test
+  void shouldKeepTheSpacesInTheCellsOfASingleColumn() throws IOException {
+    AttributeTable table = AttributeCsv.read(Files.writeString(directory.resolve("t.csv"), "silence\narea == 'PV+'\narea == 'SST'\n"));
+    assertThat(table.texts("silence")).containsExactly("area == 'PV+'", "area == 'SST'");
+  }
+
+  @Test
   void shouldKeepTextsFromBecomingFormulasAndReadThemBack(@TempDir Path folder) {
     String[] texts = {"=2+2", "@SUM(1,2)", "-3+4", "+x", "'=quoted", "-1.5", "-", "it's"};
     Path file = folder.resolve("neurons.csv");
