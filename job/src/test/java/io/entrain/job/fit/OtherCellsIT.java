@@ -102,15 +102,32 @@ class OtherCellsIT {
     }
   }
 
+  private Path sinusoids(int neurons) {
+    double[] phases = new Random(1).doubles(neurons).toArray();
+    double[][] ratesHz = new double[50][];
+    Arrays.setAll(ratesHz, row -> Vectors.of(neurons, neuron -> 12 * (1 + 0.6 * Math.sin(2 * Math.PI * (row / 50.0 + phases[neuron])))));
+    Path rates = folder.resolve("given.h5");
+    new Hdf5Writer(FileHeader.current("")).array("rates", ratesHz).write(rates);
+    return rates;
+  }
+
+  @Tag("slow")
+  @Test
+  void shouldRefuseABalancedNetworkThatHitsItsRatesOnlyByChance() throws IOException {
+    Path network = Files.createDirectory(folder.resolve("network"));
+    Files.writeString(network.resolve("entrain.conf"), """
+        seed = 1, Ncells = 400, K = 50, L = 30, jx = "0.12*sqrtK", dt = 0.5, refrac = 0.5
+        train_duration = 500 ms, stim_on = 100 ms, stim_off = 200 ms, u0_skip_time = 200 ms
+        """);
+    InitRequest request = populateCommand(new InitRequest(), network.toString(), "--rates=" + sinusoids(400));
+    assertThatThrownBy(() -> InitJob.run(request, CONTEXT)).hasMessageContaining("after another one with the same targets");
+  }
+
   @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"lif", "glif3"})
   void shouldReachTheRatesIfAllNeuronsOfABalancedNetworkAreTrained(String cell) throws IOException {
-    double[] phases = new Random(1).doubles(800).toArray();
-    double[][] ratesHz = new double[50][];
-    Arrays.setAll(ratesHz, row -> Vectors.of(800, neuron -> 12 * (1 + 0.6 * Math.sin(2 * Math.PI * (row / 50.0 + phases[neuron])))));
-    Path rates = folder.resolve("given.h5");
-    new Hdf5Writer(FileHeader.current("")).array("rates", ratesHz).write(rates);
+    Path rates = sinusoids(800);
     Path network = Files.createDirectory(folder.resolve("network"));
     Files.writeString(network.resolve("entrain.conf"), """
         seed = 1, Ncells = 800, K = 100, L = 30, jx = "0.12*sqrtK", cell_model = %s

@@ -19,7 +19,6 @@ import io.entrain.network.NeuronRange;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TaskTables;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -41,8 +40,8 @@ final class PilotTraining {
   private static final double TRIALS_PER_LOOP = 0.3;
   /** Trainings with the same targets differ by about this factor in their rates, so the search ends there. */
   private static final double WANTED_FACTOR = 1.1;
-  /** An unstable network can hit its rates by chance, so the round before must not have missed them by a larger factor. */
-  private static final double MAX_FACTOR_BEFORE = 1.3;
+  /** The training that checks the result was not chosen for its rates, so it may miss them by more. */
+  private static final double MAX_REPEATED_FACTOR = 1.15;
   private static final int MAX_ROUNDS = 10;
   /** Both rates are raised by this one, so that the few spikes of nearly silent neurons give no large factor. */
   private static final double NEGLIGIBLE_HZ = 0.2;
@@ -66,7 +65,15 @@ final class PilotTraining {
     }
   }
 
-  private PilotTraining() {}
+  private final Function<RateTargets, Experiment> drafts;
+  private final int threads;
+  private final ProgressListener progress;
+
+  private PilotTraining(Function<RateTargets, Experiment> drafts, int threads, ProgressListener progress) {
+    this.drafts = drafts;
+    this.threads = threads;
+    this.progress = progress;
+  }
 
   /**
    * Returns the targets with which the network will fire at its recorded rates.
@@ -76,46 +83,70 @@ final class PilotTraining {
    * @throws ConfigException if no targets make it fire at these rates
    */
   static RateTargets correct(RateTargets assumed, Function<RateTargets, Experiment> draft, int threads, ProgressListener progress) {
-    BroydenSearch search = new BroydenSearch();
-    RateTargets targets = assumed;
-    Population before = null;
-    for (int round = 1;; round++) {
-      List<Population> populations;
-      try {
-        populations = train(targets, draft.apply(targets), threads, "pilot training " + round, progress);
-      } catch (OutOfMemoryError _) {
-        throw new ConfigException(
-            assumed.origin() + ": the pilot training of this balanced network does not fit into the memory of one process; give it a"
-                + " larger heap, or give `sigma` for targets whose rates are not checked");
-      }
-      if (populations.isEmpty()) {
-        return targets;
-      }
-      double[] steps = search.step(populations.stream().mapToDouble(Population::error).toArray());
-      TransferFunction[] transfers = targets.transfers().clone();
-      for (int i = 0; i < steps.length; i++) {
-        for (int neuron : populations.get(i).neurons) {
-          transfers[neuron] = populations.get(i).raised((SimulatedTransfer) transfers[neuron], steps[i]);
-        }
-      }
-      Population worst = Collections.max(populations, Comparator.comparingDouble(Population::factor));
-      Population missed = before != null && worst.factor() <= WANTED_FACTOR ? before : worst;
-      if (worst.factor() <= WANTED_FACTOR && missed.factor() <= MAX_FACTOR_BEFORE) {
-        // Two populations amplify a difference between their steps, so only a single one gets a step that is not tried.
-        return steps.length == 1 ? targets.with(transfers) : targets;
-      } else if (round == MAX_ROUNDS) {
-        String message = "%s: the %s neurons have %.3g Hz, but still fire at %.3g Hz after %d pilot trainings; give them more plastic"
-            + " inputs (L), or change the static synapses (g) or the external input (X_bale, X_bali)";
-        String kind = missed.excitatory ? "excitatory" : "inhibitory";
-        throw new ConfigException(String.format(Locale.ROOT, message, assumed.origin(), kind, missed.recordedHz, missed.networkHz, round));
-      }
-      targets = targets.with(transfers);
-      before = worst;
+    PilotTraining pilots = new PilotTraining(draft, threads, progress);
+    try {
+      return pilots.search(assumed);
+    } catch (OutOfMemoryError _) {
+      throw new ConfigException(
+          assumed.origin() + ": the pilot training of this balanced network does not fit into the memory of one process; give it a"
+              + " larger heap, or give `sigma` for targets whose rates are not checked");
     }
   }
 
+  private RateTargets search(RateTargets assumed) {
+    BroydenSearch search = new BroydenSearch();
+    RateTargets targets = assumed;
+    for (int round = 1;; round++) {
+      List<Population> populations = train(targets, STREAM, "pilot training " + round);
+      RateTargets next = shifted(targets, populations, search);
+      Population worst = populations.stream().max(Comparator.comparingDouble(Population::factor)).orElse(null);
+      if (worst == null || worst.factor() <= WANTED_FACTOR) {
+        requireRepeatable(targets, populations);
+        // Two populations amplify a difference between their steps, so only a single one gets a step that is not tried.
+        return populations.size() == 1 ? next : targets;
+      } else if (round == MAX_ROUNDS) {
+        throw refusal(targets, worst, String.format(Locale.ROOT, "still fire at %.3g Hz after %d pilot trainings", worst.networkHz, round));
+      }
+      targets = next;
+    }
+  }
+
+  private static RateTargets shifted(RateTargets targets, List<Population> populations, BroydenSearch search) {
+    if (populations.isEmpty()) {
+      return targets;
+    }
+    double[] steps = search.step(populations.stream().mapToDouble(Population::error).toArray());
+    TransferFunction[] transfers = targets.transfers().clone();
+    for (int i = 0; i < steps.length; i++) {
+      for (int neuron : populations.get(i).neurons) {
+        transfers[neuron] = populations.get(i).raised((SimulatedTransfer) transfers[neuron], steps[i]);
+      }
+    }
+    return targets.with(transfers);
+  }
+
+  /** An unstable network can hit its rates by chance, so it is trained once more, with the same targets and other noise. */
+  private void requireRepeatable(RateTargets targets, List<Population> first) {
+    List<Population> second = train(targets, STREAM + " repeated", "pilot training with other noise");
+    for (int i = 0; i < first.size(); i++) {
+      Population again = second.get(i);
+      if (again.factor() > MAX_REPEATED_FACTOR) {
+        String rates = "fire at %.3g Hz after one pilot training and at %.3g Hz after another one with the same targets";
+        throw refusal(targets, again, String.format(Locale.ROOT, rates, first.get(i).networkHz, again.networkHz));
+      }
+    }
+  }
+
+  private static ConfigException refusal(RateTargets targets, Population missed, String finding) {
+    String message = "%s: the %s neurons have %.3g Hz, but %s; give them more plastic inputs (L), or change the static synapses (g) or"
+        + " the external input (X_bale, X_bali)";
+    String kind = missed.excitatory ? "excitatory" : "inhibitory";
+    return new ConfigException(String.format(Locale.ROOT, message, targets.origin(), kind, missed.recordedHz, finding));
+  }
+
   /** Trains the first conditions without a stimulation, and returns the populations that have trained neurons. */
-  private static List<Population> train(RateTargets targets, Experiment draft, int threads, String phase, ProgressListener progress) {
+  private List<Population> train(RateTargets targets, String stream, String phase) {
+    Experiment draft = drafts.apply(targets);
     ExperimentConfig config = draft.config();
     NeuronConstants constants = draft.model().constants();
     NeuronRange all = new NeuronRange(0, constants.neurons());
@@ -128,9 +159,9 @@ final class PilotTraining {
       progress.advanced(phase, trial, loops + trials);
       TaskTables tables = tasks.get(trial % tasks.size());
       if (trial < loops) {
-        network.run(TrialKind.TRAINING, new RandomTrialInputs(config, constants, STREAM, trial, tables, 0), TrialObserver.NONE);
+        network.run(TrialKind.TRAINING, new RandomTrialInputs(config, constants, stream, trial, tables, 0), TrialObserver.NONE);
       } else {
-        network.run(TrialKind.TEST, new RandomTrialInputs(config, constants, STREAM, trial, tables), _ -> counter);
+        network.run(TrialKind.TEST, new RandomTrialInputs(config, constants, stream, trial, tables), _ -> counter);
       }
     }
     double[] recordedHz = new double[all.size()];
