@@ -90,6 +90,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldReachTheRatesInBalancedNetworks() throws IOException, InterruptedException {
+    assertThat(run(Map.of(), python, TESTS.resolve("test_pilots.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldTellIdsFromIndices() throws IOException, InterruptedException {
     assertThat(run(Map.of(), python, TESTS.resolve("test_selection.py").toString())).endsWith("OK\n");
   }
