@@ -19,6 +19,7 @@ import io.entrain.network.NeuronRange;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TaskTables;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -98,9 +99,12 @@ final class PilotTraining {
     RateTargets targets = assumed;
     for (int round = 1;; round++) {
       List<Population> populations = train(targets, STREAM, "pilot training " + round);
+      if (populations.isEmpty()) {
+        return targets;
+      }
       RateTargets next = shifted(targets, populations, search);
-      Population worst = populations.stream().max(Comparator.comparingDouble(Population::factor)).orElse(null);
-      if (worst == null || worst.factor() <= WANTED_FACTOR) {
+      Population worst = Collections.max(populations, Comparator.comparingDouble(Population::factor));
+      if (worst.factor() <= WANTED_FACTOR) {
         requireRepeatable(targets, populations);
         // Two populations amplify a difference between their steps, so only a single one gets a step that is not tried.
         return populations.size() == 1 ? next : targets;
@@ -112,9 +116,6 @@ final class PilotTraining {
   }
 
   private static RateTargets shifted(RateTargets targets, List<Population> populations, BroydenSearch search) {
-    if (populations.isEmpty()) {
-      return targets;
-    }
     double[] steps = search.step(populations.stream().mapToDouble(Population::error).toArray());
     TransferFunction[] transfers = targets.transfers().clone();
     for (int i = 0; i < steps.length; i++) {
