@@ -15,8 +15,16 @@ ROOT = Path(__file__).resolve().parents[2]
 PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells")
 
 
+def text(page: str) -> str:
+    """The study is a section of the README of the package; the other pages are how-to guides."""
+    if page == "study":
+        readme = (ROOT / "python/README.md").read_text(encoding="utf-8")
+        return readme.split("\n## From a recording to a network\n")[1].split("\n## ")[0]
+    return (ROOT / f"docs/how-to/{page}.md").read_text(encoding="utf-8")
+
+
 def code(page: str) -> str:
-    return "\n".join(re.findall(r"(?ms)^```python\n(.*?)^```$", (ROOT / f"docs/how-to/{page}.md").read_text(encoding="utf-8")))
+    return "\n".join(re.findall(r"(?ms)^```python\n(.*?)^```$", text(page)))
 
 
 def run(pages: "list[str]") -> "tuple[str, dict[Path, int]]":
