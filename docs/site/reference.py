@@ -28,12 +28,18 @@ PYTHON = """# Python reference
 {}
 
 These are the functions and classes of `entrain_client`. [Entrain in Python](../../python/README.md) introduces them, and \
-[Conventions](conventions.md) explains times and indices. Arguments that are not described are options of the [command](commands.md), with \
-`_` in place of `-`.
+[Conventions](conventions.md) explains times and indices. Arguments that are not described, and `**options`, are options of the \
+[command](commands.md), with `_` in place of `-`, and `True` for a flag. Methods that return a DataFrame need pandas; those that draw \
+need Matplotlib, and return its figure.
 
 A `Time` is a number of seconds, or a text with a unit such as `"20ms"`. A `Checkpoint` is a loop, `"latest"` or `"best"`. `Neurons` are a \
 filter expression, rows of a table with ids, indices from 0, or a Boolean mask. `Texts` are one text or a list. `inspect` says what \
-a `Session` can be."""
+a `Session` can be, and a `File` is a text or a `Path`."""
+# What the introduction says for all methods.
+NEEDS = re.compile(r" Needs (pandas|Matplotlib(; returns its figure)?)\.")
+
+# Options of these types mean the same as on the command line, whose page describes them.
+PLAIN_TYPES = {"bool", "int", "float", "str", "int | str", "Texts"}
 
 
 def sentence(text: str) -> str:
@@ -85,34 +91,26 @@ def spelled(annotation: ast.expr) -> str:
         return ast.unparse(annotation)
     outer = ast.unparse(annotation.value)
     if outer == "Union" and isinstance(annotation.slice, ast.Tuple):
-        return " | ".join(map(spelled, annotation.slice.elts))
+        return " | ".join(map(spelled, annotation.slice.elts)).replace("str | Path", "File")
     inner = spelled(annotation.slice)
     return {"Optional": f"{inner} | None", "os.PathLike": "Path"}.get(outer, f"{outer}[{inner}]")
 
 
-def with_options(function: ast.FunctionDef) -> ast.FunctionDef:
-    """The function with the keys of the TypedDict of its ``**options`` as keyword arguments."""
-    given = function.args
-    unpacked = given.kwarg and given.kwarg.annotation and re.fullmatch(r"Unpack\[(\w+)]", spelled(given.kwarg.annotation))
+def option_types(function: ast.FunctionDef) -> dict[str, str]:
+    """The keys of the TypedDict of the ``**options`` of a function."""
+    given = function.args.kwarg
+    unpacked = given and given.annotation and re.fullmatch(r"Unpack\[(\w+)]", spelled(given.annotation))
     for options in ast.parse((PACKAGE / "options.py").read_text(encoding="utf-8")).body:
         if unpacked and isinstance(options, ast.ClassDef) and options.name == unpacked[1]:
-            keys = [ast.arg(ast.unparse(key.target), key.annotation) for key in options.body if isinstance(key, ast.AnnAssign)]
-            given.kwonlyargs += keys
-            given.kw_defaults += [ast.Constant(None)] * len(keys)
-            given.kwarg = None
-    return function
-
-
-def argument_types(function: ast.FunctionDef) -> dict[str, str]:
-    given = function.args
-    every = [*given.args, *given.kwonlyargs, *filter(None, [given.kwarg])]
-    return {argument.arg: spelled(argument.annotation) for argument in every if argument.annotation}
+            return {name: kind.removesuffix(" | None") for name, kind in attribute_types(options).items()}
+    return {}
 
 
 def attribute_types(owner: ast.ClassDef) -> dict[str, str]:
-    """The attributes whose assignments have an annotation."""
+    """The attributes whose assignments name a type."""
     assignments = (node for node in ast.walk(owner) if isinstance(node, ast.AnnAssign))
-    return {ast.unparse(node.target).removeprefix("self."): spelled(node.annotation) for node in assignments}
+    types = {ast.unparse(node.target).removeprefix("self."): spelled(node.annotation) for node in assignments}
+    return {name: kind for name, kind in types.items() if kind != "Any"}
 
 
 def item(head: str, text: str, types: dict[str, str]) -> str:
@@ -122,33 +120,41 @@ def item(head: str, text: str, types: dict[str, str]) -> str:
 
 
 def documentation(node: Union[ast.ClassDef, ast.FunctionDef]) -> Iterator[str]:
-    """The paragraphs of a docstring, in Markdown. Sentences of the form "``name``: meaning" become a list with types."""
-    types = argument_types(node) if isinstance(node, ast.FunctionDef) else attribute_types(node)
+    """The paragraphs of a docstring, in Markdown. Sentences of the form "``name``: meaning" become a list.
+
+    Its entries have the types that the signature does not show.
+    """
+    types = option_types(node) if isinstance(node, ast.FunctionDef) else attribute_types(node)
+    plain = {name for name, kind in types.items() if kind in PLAIN_TYPES and isinstance(node, ast.FunctionDef)}
     for paragraph in filter(None, (ast.get_docstring(node) or "").split("\n\n")):
         if paragraph.startswith(">>>"):
             yield f"```pycon\n{paragraph}\n```"
             continue
         text = re.sub(r":(?:func|meth|class):", "", paragraph).replace("``", "`").replace("\n", " ")
+        text = re.sub(r"(?<=of )`entrain ([a-z-]+)`", r"[\g<0>](commands.md#\1)", NEEDS.sub("", text))
         described, *others = re.split(r"(?<=\. )(?=Other options|The other arguments)", text)
         prose, *entries = ENTRY.split(described)
-        listed = "\n".join(item(head, rest.strip(), types) for head, rest in zip(entries[::2], entries[1::2]))
+        pairs = (pair for pair in zip(entries[::2], entries[1::2]) if not plain.issuperset(re.findall(r"`(\w+)`", pair[0])))
+        listed = "\n".join(item(head, rest.strip(), types) for head, rest in pairs)
         yield from filter(None, (prose.strip(), listed, *others))
 
 
 def signature(function: ast.FunctionDef, name: str) -> str:
-    returns = f" -> {spelled(function.returns)}" if function.returns else ""
+    returns = f" -> {spelled(function.returns)}".removesuffix(" -> Any") if function.returns else ""
     if any(ast.unparse(decorator) == "property" for decorator in function.decorator_list):
         return name + returns.replace(" ->", ":")
     given = function.args
-    types = argument_types(function)
 
     def declared(argument: ast.arg, default: Optional[ast.expr]) -> str:
-        return f"{argument.arg}: {types[argument.arg]}" + (f" = {ast.unparse(default)}" if default else "")
+        kind = spelled(argument.annotation) if argument.annotation else "Any"
+        value = ast.unparse(default) if default else ""
+        kind = kind.removesuffix(" | None") if value == "None" else kind
+        return f"{argument.arg}: {kind}".removesuffix(": Any") + (value and f" = {value}")
 
     defaults = [*[None] * (len(given.args) - len(given.defaults)), *given.defaults]
-    arguments = [declared(*pair) for pair in zip(given.args, defaults) if pair[0].arg in types]
+    arguments = [declared(*pair) for pair in zip(given.args, defaults) if pair[0].annotation]
     arguments += ["*", *map(declared, given.kwonlyargs, given.kw_defaults)] if given.kwonlyargs else []
-    arguments += ["**" + declared(given.kwarg, None)] if given.kwarg else []
+    arguments += ["**" + given.kwarg.arg] if given.kwarg else []
     line = f"{name}({', '.join(arguments)}){returns}"
     return line if len(line) <= WIDTH else "{}(\n    {}\n){}".format(name, ",\n    ".join(arguments), returns)
 
@@ -156,7 +162,7 @@ def signature(function: ast.FunctionDef, name: str) -> str:
 def definition(node: Union[ast.ClassDef, ast.FunctionDef], owner: str = "") -> Iterator[str]:
     yield f"{'###' if owner else '##'} {owner}{node.name}"
     if isinstance(node, ast.FunctionDef):
-        yield f"```python\n{signature(with_options(node), node.name)}\n```"
+        yield f"```python\n{signature(node, node.name)}\n```"
     yield from documentation(node)
     if isinstance(node, ast.ClassDef):
         for member in node.body:
