@@ -562,7 +562,7 @@
                     <dependencyConvergence/>
                     <banDuplicatePomDependencyVersions/>
                     <bannedDependencies>
-                      <message>Other versions of Akka have another licence; see docs/explanation/adr/0008.</message>
+                      <message>Other versions of Akka have another licence; see docs/development/decisions.md.</message>
                       <excludes>
                         <exclude>com.typesafe.akka</exclude>
                       </excludes>

@@ -35,10 +35,9 @@ class DocumentedOptionsTest {
     return options;
   }
 
-  /** All pages except the records of decisions, which name options of other programs. */
   static List<Path> documents() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
-      Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md") && !file.getParent().endsWith("adr"));
+      Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md"));
       return Stream.concat(Stream.of(Path.of("../README.md"), Path.of("../deploy/README.md")), pages).toList();
     }
   }

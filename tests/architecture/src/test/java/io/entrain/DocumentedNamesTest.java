@@ -24,6 +24,7 @@ class DocumentedNamesTest {
   private static final String FEATURES = "docs/development/features.md";
   private static final String ARCHITECTURE = "docs/explanation/architecture.md";
   private static final String CODE_TOUR = "docs/development/code-tour.md";
+  private static final String DECISIONS = "docs/development/decisions.md";
   private static final List<String> MODULES =
       List.of(
           "config", "hdf5", "engine", "recordings", "training", "perturbation", "comparison", "fit", "analysis", "request", "result", "job",
@@ -33,8 +34,8 @@ class DocumentedNamesTest {
   /** Names in the documents that only look like classes of the modules. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
-          "ArchitectureTest", "EarlierFormatsTest", "FloatVector", "DoubleVector", "JsonSubTypes", "NullAway", "NullMarked", "NumPy",
-          "ReleaseVersionsTest", "SuppressWarnings", "TrainSpikingNet");
+          "ArchitectureTest", "BigCrush", "EarlierFormatsTest", "FloatVector", "DoubleVector", "JsonSubTypes", "NullAway", "NullMarked",
+          "NumPy", "ReleaseVersionsTest", "SuppressWarnings", "TrainSpikingNet");
 
   /** Returns the Java files of all modules below this directory of the module. */
   private static List<Path> sources(String directory) throws IOException {
@@ -53,13 +54,13 @@ class DocumentedNamesTest {
 
   /** All packages, in the order in which the table of packages first names them. */
   static List<String> packagesInOrder() throws IOException {
-    return names(Pattern.compile("(?m)^\\| " + PACKAGE + " \\|"), 1, CODE_TOUR);
+    return names(Pattern.compile("(?<=[|,] )" + PACKAGE + "(?=,| \\|)"), 1, CODE_TOUR);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"CONTRIBUTING.md", FEATURES, "docs/development/checks.md", "docs/development/releases.md", "docs/development/terms.md",
-        ARCHITECTURE, CODE_TOUR})
+        ARCHITECTURE, CODE_TOUR, DECISIONS})
   void shouldNameOnlyExistingClasses(String document) throws IOException {
     Set<String> classes =
         sources("src").stream().map(file -> file.getFileName().toString().replace(".java", "")).collect(Collectors.toSet());
