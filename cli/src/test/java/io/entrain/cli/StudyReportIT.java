@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the reports of a cross-validation and of one of its fits in a browser. */
 @Tag("slow")
@@ -188,6 +189,19 @@ class StudyReportIT {
       assertThat(page.count("#score")).isZero();
       assertThat(text(page, "page")).containsOnlyOnce("The network is silent.");
       assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".", "fold1-seed1"})
+  void shouldTellPerturbationsApartThatDifferOnlyInTime(String fit) throws IOException, InterruptedException {
+    Path copy = copyOfStudy("times" + fit.length());
+    Path table = Files.writeString(copy.resolve("times.csv"), "name,silence,from,to\nearly,25%,0s,0.1s\nlate,25%,0.1s,0.2s\n");
+    String[] titles = {"silence 25%, 0 to 0.1 s", "silence 25%, 0.1 to 0.2 s"};
+    assertThat(CommandRun.succeed("perturb", copy, "--perturbations", table, "-n", 2)).contains(titles);
+    try (Browser page = report(copy.resolve(fit).normalize())) {
+      assertThat(page.evaluate("[...document.querySelectorAll('.result')].map(result => result.textContent).join()")).contains(titles);
+      assertThat(text(page, "methods")).contains(titles).contains("Their times count from start of trial.");
     }
   }
 }

@@ -98,12 +98,12 @@ final class EffectReview {
   }
 
   /** Names the effects against which recorded trials speak; empty if there are none. */
-  static Optional<Warning> warning(PerturbationResults results, List<EffectVerdict> verdicts) {
+  static Optional<Warning> warning(String perturbation, List<EffectVerdict> verdicts) {
     List<EffectVerdict> doubted = verdicts.stream().filter(each -> each.verdict() == Verdict.DOUBTED).toList();
     String groups = SafeText.list(doubted, MAX_NAMED, each -> SafeText.printableWords(each.group()));
     return doubted.stream().findFirst().map(
         first -> new Warning(
             Warning.Kind.DOUBTED_EFFECT,
-            "Do not rely on the change of %s (%s): %s.".formatted(groups, results.choice().change().text(), first.explanation())));
+            "Do not rely on the change of %s (%s): %s.".formatted(groups, perturbation, first.explanation())));
   }
 }

@@ -10,6 +10,7 @@ import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TaskEffects;
 import io.entrain.perturbation.TaskPosition;
@@ -102,7 +103,8 @@ final class PerturbDocument {
       }
     }
     for (PerturbJob.Effect effect : effects) {
-      recovery(effect).ifPresent(text -> document.note("Recovery after " + effect.title() + ", " + effect.period() + " s: " + text));
+      String title = PerturbationTimes.title(effect.title(), effect.period());
+      recovery(effect).ifPresent(text -> document.note("Recovery after " + title + ": " + text));
     }
     rows.addWarnings(warnings);
     return document;

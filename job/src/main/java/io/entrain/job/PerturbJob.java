@@ -3,7 +3,6 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.expression.ValueText;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.files.AtomicFile;
@@ -15,6 +14,7 @@ import io.entrain.perturbation.PerturbationOptions;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
+import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.request.PerturbRequest;
@@ -77,12 +77,12 @@ public final class PerturbJob {
 
     /** Converts a time after the end of the stimulus to seconds after the event that the recorded trials are aligned to. */
     public double seconds(double afterStimulusMs) {
-      return Math.rint(recorded.map(RecordedTrials::startMs).orElse(0.0) + afterStimulusMs) / 1000;
+      return PerturbationTimes.seconds(afterStimulusMs, recorded);
     }
 
     /** A period in such seconds, such as {@code 0.1 to 0.4}. */
     public String period(double fromMs, double toMs) {
-      return ValueText.plain(seconds(fromMs)) + " to " + ValueText.plain(seconds(toMs));
+      return PerturbationTimes.period(fromMs, toMs, recorded);
     }
 
     /** The period of the perturbation. */
@@ -190,10 +190,10 @@ public final class PerturbJob {
         if (!sessions.isEmpty()) {
           files.add(VerdictTable.writeSessions(results, sessions, folder));
         }
-        List<Warning> limits = new PerturbationLimits(path, config).warnings(results);
+        List<Warning> limits = new PerturbationLimits(path, config).warnings(results, recorded);
         List<Warning> caveats = caveats(results, network, neurons);
         Effect effect = new Effect(
-            results, verdicts, sessions, files, config, neurons, recorded, EffectReview.warning(results, verdicts), limits,
+            results, verdicts, sessions, files, config, neurons, recorded, EffectReview.warning(results.title(recorded), verdicts), limits,
             caveats);
         saveReview(effect, folder);
         measured.add(effect);

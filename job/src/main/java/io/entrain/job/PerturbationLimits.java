@@ -26,8 +26,8 @@ record PerturbationLimits(Path directory, ExperimentConfig config) {
   private static final String NO_DIFFERENCE =
       "There is no recovery to measure, because the conditions do not differ clearly after the perturbation.";
 
-  List<Warning> warnings(PerturbationResults results) {
-    String title = results.choice().change().text() + ": ";
+  List<Warning> warnings(PerturbationResults results, Optional<RecordedTrials> recorded) {
+    String title = results.title(recorded) + ": ";
     List<Warning> warnings = new ArrayList<>();
     if (results.recovery().absence().equals(Optional.of(Recovery.Absence.NO_DIFFERENCE))) {
       warnings.add(new Warning(Warning.Kind.NO_RECOVERY, title + NO_DIFFERENCE));

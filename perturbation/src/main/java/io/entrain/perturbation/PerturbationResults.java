@@ -1,6 +1,7 @@
 package io.entrain.perturbation;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.recordings.RecordedTrials;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.RecordedUnits;
@@ -53,6 +54,11 @@ public record PerturbationResults(
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {
     return weights.loop();
+  }
+
+  /** The change with its period. {@code recorded}: the trials that the network has learned. */
+  public String title(Optional<RecordedTrials> recorded) {
+    return PerturbationTimes.title(choice.change().text(), PerturbationTimes.period(fromMs, toMs, recorded));
   }
 
   /** The number of neurons, with the hidden ones. */

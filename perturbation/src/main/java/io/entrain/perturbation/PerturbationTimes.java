@@ -34,6 +34,21 @@ public final class PerturbationTimes {
     return ValueText.isNumber(text) ? event : event + (text.startsWith("-") || text.startsWith("+") ? "" : "+") + text;
   }
 
+  /** Converts a time after the end of the stimulus to seconds after the event that the recorded trials are aligned to. */
+  public static double seconds(double afterStimulusMs, Optional<RecordedTrials> trials) {
+    return Math.rint(trials.map(RecordedTrials::startMs).orElse(0.0) + afterStimulusMs) / 1000;
+  }
+
+  /** A period in such seconds, such as {@code 0.1 to 0.4}. */
+  public static String period(double fromMs, double toMs, Optional<RecordedTrials> trials) {
+    return ValueText.plain(seconds(fromMs, trials)) + " to " + ValueText.plain(seconds(toMs, trials));
+  }
+
+  /** Tells perturbations apart that differ only in their {@link #period}, such as {@code silence 50%, 0.1 to 0.4 s}. */
+  public static String title(String change, String period) {
+    return change + ", " + period + " s";
+  }
+
   /** Refuses a number without a unit that may be meant as seconds. From {@code minBareMs} on, such a number counts as ms. */
   static void requireUnit(String option, String time, double minBareMs) {
     Matcher number = WITHOUT_UNIT.matcher(time);

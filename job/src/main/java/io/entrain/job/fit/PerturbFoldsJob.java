@@ -18,6 +18,7 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.UnitAgreement;
 import io.entrain.request.OptionGroup;
@@ -27,7 +28,6 @@ import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.WeightsId;
-import io.entrain.training.experiment.UnitNames;
 import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
 import io.entrain.verdict.EffectVerdict;
@@ -50,13 +50,22 @@ public final class PerturbFoldsJob {
    */
   public record Result(
       List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,
-      @JsonIgnore UnitNames units) {
+      @JsonIgnore List<Part> parts) {
+
+    private static Result of(List<Part> parts, List<Warning> warnings) {
+      return new Result(
+          parts.stream().flatMap(part -> part.groups.stream()).toList(), parts.stream().flatMap(part -> part.recovery.stream()).toList(),
+          parts.stream().flatMap(part -> part.agreement.stream()).toList(), parts.stream().map(Part::file).toList(), warnings, parts);
+    }
 
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Document document() {
       return PerturbFoldsDocument.of(this);
     }
   }
+
+  /** The results of one perturbation. {@code title}: its change, with the ids of the units that it lists, and its period. */
+  public record Part(String title, List<FoldEffects> groups, Optional<Recoveries> recovery, Optional<UnitAgreement> agreement, Path file) {}
 
   /**
    * The {@link Recovery} after a perturbation in each fit.
@@ -116,11 +125,7 @@ public final class PerturbFoldsJob {
   /** Collects the effects of each perturbation from the results of the fits, and stores them. */
   private static Result combine(
       Path directory, List<Fit> fits, List<PerturbationChoice> choices, List<PerturbJob.Result> results, List<Warning> allWarnings) {
-    UnitNames units = UnitNames.in(fits.getFirst().directory());
-    List<FoldEffects> effects = new ArrayList<>();
-    List<Recoveries> recoveries = new ArrayList<>();
-    List<UnitAgreement> agreements = new ArrayList<>();
-    List<Path> files = new ArrayList<>();
+    List<Part> parts = new ArrayList<>();
     for (int index = 0; index < choices.size(); index++) {
       List<PerturbationResults> ofFits = new ArrayList<>();
       List<List<Warning>> warnings = new ArrayList<>();
@@ -137,16 +142,14 @@ public final class PerturbFoldsJob {
       }
       List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
       Path table = FoldTables.writeEffects(groups, choices.get(index), directory);
-      Result own = new Result(
-          groups, recoveries(ofFits).stream().toList(), UnitAgreement.of(ofFits).stream().toList(), List.of(table),
-          CrossValidationPlan.merge(fits, warnings), units);
+      PerturbJob.Effect first = results.getFirst().effects().get(index);
+      String title = PerturbationTimes.title(first.title(), first.period());
+      Part part = new Part(title, groups, recoveries(ofFits), UnitAgreement.of(ofFits), table);
+      Result own = Result.of(List.of(part), CrossValidationPlan.merge(fits, warnings));
       AtomicFile.writeText(FoldTables.documentFile(table), Json.pretty(Json.of(new Stored(1, own.document()))) + "\n");
-      effects.addAll(groups);
-      recoveries.addAll(own.recovery);
-      agreements.addAll(own.agreement);
-      files.add(table);
+      parts.add(part);
     }
-    return new Result(effects, recoveries, agreements, files, allWarnings, units);
+    return Result.of(parts, allWarnings);
   }
 
   private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {

@@ -40,12 +40,14 @@ public final class PerturbationFigures {
   private static final String SHAM = "sham: other noise";
 
   private final PerturbationResults results;
+  private final String title;
   private final TrialClock clock;
   private final Axis x;
   private final double[] centres;
 
   public PerturbationFigures(PerturbationResults results, Optional<RecordedTrials> recorded) {
     this.results = results;
+    title = results.title(recorded);
     clock = new TrialClock(recorded, 0, results.bins().edgeMs(results.bins().count()));
     x = clock.axis();
     centres = clock.times(results.bins().centresMs());
@@ -64,12 +66,12 @@ public final class PerturbationFigures {
   private Figure effects() {
     List<Panel> panels = new ArrayList<>();
     for (GroupEffect group : results.judgedGroups()) {
-      String title = Words.format("%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
+      String change = Words.format("%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
       List<Series> rates = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
-      panels.add(Panel.fromZero(title, x, "mean rate (Hz)", shaded(rates)));
+      panels.add(Panel.fromZero(change, x, "mean rate (Hz)", shaded(rates)));
     }
     Grid grid = Grid.of(evenColumns(panels.size(), MAX_GROUP_COLUMNS), ROW_PT, List.of(), panels);
-    return figure("-effects", List.of(grid), List.of(results.choice().change().text()));
+    return figure("-effects", List.of(grid), List.of(title));
   }
 
   private Figure recovery() {
@@ -77,7 +79,7 @@ public final class PerturbationFigures {
         List.of(zero(), Series.level(WITHOUT, Colours.BLACK, x, 1), defined(WITH, Colours.BLUE, results.recovery().course()));
     Panel panel = Panel.around("", x, "difference between conditions", shaded(series));
     Grid grid = Grid.of(1, ROW_PT, List.of(), List.of(panel));
-    return figure("-recovery", List.of(grid), List.of(results.choice().change().text(), "Recovery in the network"));
+    return figure("-recovery", List.of(grid), List.of(title, "Recovery in the network"));
   }
 
   /**
@@ -109,12 +111,12 @@ public final class PerturbationFigures {
       }
       pages.add(Grid.of(end - first, DETAIL_ROW_PT, remarks, panels));
     }
-    return figure("", pages, captions(results.choice().change(), doubted));
+    return figure("", pages, captions(results.choice().change(), title, doubted));
   }
 
-  static List<String> captions(Change change, boolean doubted) {
+  static List<String> captions(Change change, String title, boolean doubted) {
     boolean others = !(change instanceof Change.Cut || change instanceof InputChange);
-    String what = change.text() + (others ? ": effect on the other neurons" : "");
+    String what = title + (others ? ": effect on the other neurons" : "");
     return doubted ? List.of(what, "Do not rely on it: recorded trials speak against an effect.") : List.of(what);
   }
 

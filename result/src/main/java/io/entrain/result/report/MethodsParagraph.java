@@ -1,6 +1,8 @@
 package io.entrain.result.report;
 
+import io.entrain.recordings.RecordedTrials;
 import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.experiment.ExperimentFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,12 +35,17 @@ final class MethodsParagraph {
     clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.check())).toList()));
     if (!perturbations.isEmpty()) {
       clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));
+      clauses.add("their times count from " + origin(networks.getFirst()));
       clauses.add("effects of perturbations are differences between pairs of simulated trials with the same noise");
       clauses.add("they are properties of the model, and only recorded perturbation trials gave ranges for the brain");
     }
     return Optional.of(
         clauses.stream().map(clause -> Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".")
             .collect(Collectors.joining(" ")));
+  }
+
+  private static String origin(StoredNetwork network) {
+    return RecordedTrials.in(network.path().resolve(ExperimentFiles.RATES)).map(RecordedTrials::event).orElse("the end of the stimulus");
   }
 
   /** {@code fits}: the clauses of each fit, on the same topics in the same order. */

@@ -173,7 +173,7 @@ public final class ReportData {
             result -> json.withArrayProperty("perturbations")
                 .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
-      List<String> names = json.path("perturbations").findValues("perturbation").stream().map(column -> column.path(0).asText()).toList();
+      List<String> names = json.path("perturbations").valueStream().map(each -> each.path("title").asText()).toList();
       MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
   }

@@ -125,6 +125,6 @@ record StudySection(Path directory, List<FoldScore> scores) {
     Path single = fit.resolve(PerturbationResultsFile.FOLDER)
         .resolve(fileName.replace(FoldTables.EFFECTS_SUFFIX, PerturbationResultsFile.VERDICTS_SUFFIX));
     return Optional.of(single).filter(Files::exists).map(AttributeCsv::read).filter(table -> table.rows() > 0)
-        .map(table -> "%s, %s to %s ms".formatted(title, table.text("from_ms", 0), table.text("to_ms", 0))).orElse(title);
+        .map(table -> VerdictsSection.title(title, table)).orElse(title);
   }
 }

@@ -8,6 +8,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.upgrade.EarlierResults;
 import io.entrain.config.upgrade.EarlierVerdicts;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.experiment.UnitNames;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Verdicts on effects and on the connectivity, in the words that the commands print. */
 final class VerdictsSection {
@@ -29,11 +31,18 @@ final class VerdictsSection {
     String[] names = new String[rows.rows()];
     Arrays.setAll(names, row -> units.perturbation(rows.textOr("perturbation", row, "")));
     ObjectNode json = ReportData.table(rows.with("perturbation", names));
+    json.put("title", title(names[0], rows));
     PerturbationResultsFile.meanTimeCourses(verdicts)
         .forEach((name, values) -> json.withObjectProperty("course").set(name, Series.numbers(values)));
     Path review = PerturbationResultsFile.beside(verdicts, ".json");
     json.set(Document.FIELD, document(review));
     return json;
+  }
+
+  /** A change with the period in its table of verdicts, whose times already count from the event of the recorded trials. */
+  static String title(String change, AttributeTable verdicts) {
+    double fromMs = verdicts.number("from_ms", 0);
+    return PerturbationTimes.title(change, PerturbationTimes.period(fromMs, verdicts.number("to_ms", 0), Optional.empty()));
   }
 
   /** The document in the file of a result, which need not exist. */

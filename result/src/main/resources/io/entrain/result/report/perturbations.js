@@ -20,7 +20,7 @@ const Perturbations = () => {
     .filter(table => table.course && table.group.length && !table.document.figures.length).flatMap(table => {
     const { times_ms: times, mean_rate_hz: rates, mean_change_hz: changes, recovery } = table.course;
     const x = times.map(ms => ms + (data.test ? startMs() : 0));
-    const common = { title: table.perturbation[0], marks: data.test ? [Number(table.from_ms[0]), Number(table.to_ms[0])] : [] };
+    const common = { title: table.title, marks: data.test ? [Number(table.from_ms[0]), Number(table.to_ms[0])] : [] };
     const rate = { ...common, y: "rate (Hz)", lines: [
       { label: "without", x, y: rates, color: "target" },
       { label: "with the perturbation", x, y: rates.map((hz, bin) => hz == null ? null : hz + changes[bin]), color: "second" }] };
