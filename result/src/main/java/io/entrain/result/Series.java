@@ -107,6 +107,10 @@ public record Series(
     return within(Vectors.difference(y, errors), Vectors.of(y.length, i -> y[i] + errors[i]));
   }
 
+  public Series withColour(String other) {
+    return new Series(kind, label, other, widthPt, x, y, lower, upper, cells);
+  }
+
   public Series withWidth(double points) {
     return new Series(kind, label, colour, points, x, y, lower, upper, cells);
   }

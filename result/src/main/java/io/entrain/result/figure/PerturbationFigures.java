@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The figures of a perturbation. A shade shows its time. */
+/** The figures of a perturbation. A shade shows its time, and dashed lines show an event that it changes. */
 public final class PerturbationFigures {
 
   private static final double ROW_PT = 120;
@@ -68,7 +68,7 @@ public final class PerturbationFigures {
     for (GroupEffect group : results.judgedGroups()) {
       String change = Words.format("%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
       List<Series> rates = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
-      panels.add(Panel.fromZero(change, x, "mean rate (Hz)", shaded(rates)));
+      panels.add(marked(Panel.fromZero(change, x, "mean rate (Hz)", shaded(rates)), IntStream.range(0, results.tasks().size())));
     }
     Grid grid = Grid.of(evenColumns(panels.size(), MAX_GROUP_COLUMNS), ROW_PT, List.of(), panels);
     return figure("-effects", List.of(grid), List.of(title));
@@ -107,7 +107,7 @@ public final class PerturbationFigures {
       int end = Math.min(tasks, first + columns);
       List<Panel> panels = new ArrayList<>();
       for (List<Panel> row : rows) {
-        panels.addAll(row.subList(first, end));
+        IntStream.range(first, end).forEach(task -> panels.add(marked(row.get(task), IntStream.of(task))));
       }
       pages.add(Grid.of(end - first, DETAIL_ROW_PT, remarks, panels));
     }
@@ -202,6 +202,25 @@ public final class PerturbationFigures {
   private List<Series> shaded(List<Series> series) {
     double[] ends = ends(Period.DURING);
     return Stream.concat(series.stream(), Stream.of(Series.span("perturbation", ends[0], ends[1]))).toList();
+  }
+
+  /** If an event is changed, marks its usual time in these conditions, and the time to which it is shifted. */
+  private Panel marked(Panel panel, IntStream tasks) {
+    List<Series> series = new ArrayList<>(panel.series());
+    if (results.choice().change() instanceof InputChange.Strength(String event, double _)) {
+      series.add(Series.marks(event, clock.times(eventMs(event, tasks))));
+    } else if (results.choice().change() instanceof InputChange.Shift(String event, double laterMs)) {
+      double[] usualMs = eventMs(event, tasks);
+      double[] shiftedMs = Arrays.stream(usualMs).map(ms -> ms + laterMs).toArray();
+      series.add(Series.marks("usual " + event, clock.times(usualMs)));
+      series.add(Series.marks("shifted " + event, clock.times(shiftedMs)).withColour(Colours.ORANGE));
+    }
+    return new Panel(panel.title(), panel.x(), panel.y(), series);
+  }
+
+  private double[] eventMs(String event, IntStream tasks) {
+    double[] times = clock.recorded().flatMap(trials -> trials.timesMs(event)).orElseThrow();
+    return tasks.mapToDouble(task -> times[Math.min(task, times.length - 1)]).distinct().toArray();
   }
 
   private double[] ends(Period period) {
