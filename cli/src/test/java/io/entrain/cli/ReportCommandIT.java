@@ -19,6 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ReportCommandIT {
   private static final String HOSTILE = "</script><script>document.title='taken'</script><img src=x onerror=alert(1)>";
 
+  /** Effects run after the next frame, and a chart is painted after them. */
+  private static final String DRAWN =
+      "(async () => { for (let frame = 0; frame < 4; frame++) { await new Promise(done => requestAnimationFrame(() => setTimeout(done))); }"
+          + " })()";
+
   @TempDir
   Path folder;
 
@@ -140,6 +145,22 @@ class ReportCommandIT {
                 server.link().toString().replaceAll("#.*", "#wrong"),
                 "the token is missing or wrong; open the link that Entrain has printed")) {
       assertThat(page.document()).doesNotContain("ALM");
+    }
+  }
+
+  @Test
+  void shouldDrawAChosenNeuronAsIfItWereTheFirst() throws IOException, InterruptedException {
+    String picture = "document.querySelector('#activity canvas').toDataURL()";
+    try (Browser page = browser().open(report().toUri(), "loops of training")) {
+      page.evaluate("data.test.rates.neurons.find(each => each.neuron === 8).highest = 470");
+      page.await(picture);
+      page.evaluate(
+          "const list = document.querySelector('#activity select'); list.value = 8; list.dispatchEvent(new Event('change'));" + DRAWN);
+      String chosen = page.evaluate(picture);
+      page.evaluate(
+          "data.test.traces.neurons.reverse(); const place = document.getElementById('page'); render(null, place);"
+              + "render(html`<${Page} />`, place);" + DRAWN);
+      assertThat(page.evaluate(picture).equals(chosen)).as("the same picture").isTrue();
     }
   }
 }

@@ -103,11 +103,15 @@ const Chart = ({ title, lines, x, y, range, marks = [], height = 240 }) => {
     canvas.setAttribute("role", "img");
     canvas.setAttribute("aria-label", `${title}: ${y} by ${x}`);
     return chart.current;
-  }, [lines.map(line => line.label).join("\n")]);
-  // New points leave a part that the user has chosen as it is.
+  }, [JSON.stringify([title, x, y, range, marks, height, lines.map(line => ({ ...line, x: null, y: null }))])]);
+  // Only the points change without a new chart. A part of the x axis that the user has chosen stays, and the y axis follows the points.
   useEffect(() => {
     const { scales, data: [known] } = chart.current;
-    chart.current.setData(joined(), !(scales.x.min > known[0] || scales.x.max < known.at(-1)));
+    const zoomed = scales.x.min != null && (scales.x.min > known[0] || scales.x.max < known.at(-1));
+    chart.current.setData(joined(), !zoomed);
+    if (zoomed) {
+      chart.current.redraw();
+    }
   }, [lines]);
   return html`<${Figure} title=${title} place=${place} />`;
 };
