@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SmoothingKernel;
@@ -16,8 +17,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * The held-out and the simulated responses of the most reliable neurons, encoded as in {@link RatesSection}. The training trials alone
- * choose the neurons, their order, their preferred conditions, their colour scales and the smoothing.
+ * The held-out and the simulated responses of the neurons, encoded as in {@link RatesSection}. Heat maps show the most reliable ones, and
+ * the others can be chosen one by one. The training trials alone choose the neurons, their order, their preferred conditions, their colour
+ * scales and the smoothing.
  */
 final class ResponsesSection {
   private static final double MIN_RELIABILITY = 0.5;
@@ -25,6 +27,9 @@ final class ResponsesSection {
   /** Of a recording with fewer reliable neurons, so many are shown all the same. */
   private static final int MIN_NEURONS = 20;
   private static final int MAX_NEURONS = 300;
+
+  /** Neurons that can be chosen, with those of the heat maps. */
+  private static final int MAX_LISTED = 2000;
   private static final int MAX_COLUMNS = 400;
   private static final int MAX_BYTES = 1_500_000;
 
@@ -33,6 +38,7 @@ final class ResponsesSection {
   private final double[] reliabilities;
   private final long reliable;
   private final int[] shown;
+  private final int[] others;
   private final int tasks;
   private final int columns;
   private final SmoothingKernel kernel;
@@ -47,9 +53,15 @@ final class ResponsesSection {
     reliable = Arrays.stream(reliabilities).filter(reliability -> reliability >= MIN_RELIABILITY).count();
     int[] ranked = IntStream.range(0, neurons).boxed().sorted(Comparator.comparingDouble(neuron -> -reliabilities[neuron]))
         .limit(Math.max(MIN_NEURONS, reliable)).mapToInt(Integer::intValue).toArray();
+    int room = Math.clamp(MAX_BYTES / (2L * tasks * columns), 1, MAX_LISTED);
     // An even sample, because the most reliable neurons of a large recording would flatter the fit.
-    shown = Vectors.select(ranked, Vectors.evenlySpaced(ranked.length, Math.clamp(MAX_BYTES / (2L * tasks * columns), 1, MAX_NEURONS)));
+    shown = sample(ranked, Math.min(room, MAX_NEURONS));
+    others = sample(Indices.where(neurons, neuron -> Arrays.stream(shown).noneMatch(each -> each == neuron)), room - shown.length);
     kernel = halves.smoothing(shown);
+  }
+
+  private static int[] sample(int[] neurons, int maxCount) {
+    return Vectors.select(neurons, Vectors.evenlySpaced(neurons.length, maxCount));
   }
 
   /** {@code scores}: the table of the comparison with a row for each neuron. */
@@ -60,6 +72,7 @@ final class ResponsesSection {
     ArrayNode neurons = json.putArray("neurons");
     Arrays.stream(shown).mapToObj(neuron -> neuron(neuron, scores)).sorted(Comparator.comparingInt(each -> each.path("peak").asInt()))
         .forEach(neurons::add);
+    json.putArray("others").addAll(Arrays.stream(others).mapToObj(neuron -> neuron(neuron, scores)).toList());
     return json;
   }
 

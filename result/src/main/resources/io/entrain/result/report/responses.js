@@ -89,10 +89,11 @@ const UnitResponse = ({ rank, unit, task }) => {
     return [{ label: "held-out trials", x, y: ratesOf(unit.held_out[task], unit.highest), color: "target", width: 1.2 },
       { label: "network", x, y: ratesOf(unit.model[task], unit.highest), color: "model" }];
   }, [unit, task]);
-  const share = cell => percent(cell === "" ? null : Number(cell));
+  const known = cell => cell === "" ? null : Number(cell);
+  const share = cell => percent(known(cell));
   const score = hasSignal(unit) ? `R² ${share(unit.explained)} (PSTH ${share(unit.psth_explained)})` : "too noisy for an R²";
   return html`<${Chart} key=${`${unit.neuron} ${task}`} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, 1.05 * unit.highest || 1]}
-    title=${`${withTask(`${rank}: ${unitName(unit)}`, task)}\nr = ${fixed(Number(unit.correlation), 2)}, ${score}`}
+    title=${`${withTask(`${rank}: ${unitName(unit)}`, task)}\nr = ${fixed(known(unit.correlation), 2)}, ${score}`}
     marks=${eventTimes(task).map(time => time + startMs())} height=${190} />`;
 };
 
@@ -105,15 +106,18 @@ const Examples = () => {
   const ranked = scoredNeurons(responses);
   const examples = new Map((ranked.length >= 10 ? EXAMPLES : EXAMPLES.slice(0, 3))
     .map(([rank, quantile]) => [ranked[Math.floor(quantile * ranked.length)], ranked.length < 3 ? "Example" : rank]));
-  const units = chosen === "" ? [...examples].filter(([unit]) => unit) : [[responses.neurons[chosen], "Chosen"]];
+  const listed = [...responses.neurons, ...responses.others].sort((a, b) => a.neuron - b.neuron);
+  const own = listed.find(unit => String(unit.neuron) === chosen);
+  const units = own ? [[own, "Chosen"]] : [...examples].filter(([unit]) => unit);
   return html`<section id="examples"><h2>Example units</h2>
     <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")},
       without the best and the worst tenth. The scores cover all conditions${data.stimulations && " without a stimulation"}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
       It is left out if the noise ceiling of the unit is below ${MIN_CEILING}.</p>
     <div class="bar"><${ConditionChoice} task=${task} choose=${setTask} />
       <label>Unit <select value=${chosen} onChange=${({ target }) => setChosen(target.value)}><option value="">the examples</option>
-        ${[...responses.neurons.entries()].sort(([, a], [, b]) => a.neuron - b.neuron)
-          .map(([index, unit]) => html`<option value=${index}>${unitName(unit)}</option>`)}</select></label></div>
+        ${listed.map(unit => html`<option value=${unit.neuron}>${unitName(unit)}</option>`)}</select></label>
+      ${listed.length < responses.all && html`<span class="soft">To limit the size of the page, the list has ${listed.length} of
+        the ${responses.all} units: those of the heat maps, and an even sample of the others.</span>`}</div>
     <div class="panels thirds">${units.map(([unit, rank]) => html`<${UnitResponse} rank=${rank} unit=${unit} task=${task ?? unit.preferred} />`)}</div>
   </section>`;
 };

@@ -7,7 +7,10 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SplitPsths;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResponsesSectionTest {
   private static final int ROWS = 60;
@@ -37,7 +40,8 @@ class ResponsesSectionTest {
 
   @Test
   void shouldKeepTheHeightOfABriefPeak() {
-    assertThat(section(psths(0.5, 2), 0.5, 2).findValues("highest")).hasSize(RESPONDING).allMatch(hz -> hz.asDouble() >= 50);
+    assertThat(section(psths(0.5, 2), 0.5, 2).path("neurons").findValues("highest")).hasSize(RESPONDING)
+        .allMatch(hz -> hz.asDouble() >= 50);
   }
 
   @Test
@@ -47,9 +51,25 @@ class ResponsesSectionTest {
 
   @Test
   void shouldChooseAndOrderNeuronsWithoutTheHeldOutTrials() {
-    JsonNode json = section(psths(100, 1000), 0.5, 2);
+    JsonNode json = section(psths(100, 1000), 0.5, 2).path("neurons");
     assertThat(json.findValues("neuron")).extracting(JsonNode::asInt)
         .isEqualTo(IntStream.rangeClosed(1, RESPONDING).boxed().toList().reversed());
     assertThat(json.findValuesAsText("preferred")).containsOnly("1");
+  }
+
+  @Test
+  void shouldListTheUnreliableNeuronsBesideThoseOfTheHeatMaps() {
+    assertThat(section(psths(0.5, 2), 0.5, 2).findValues("neuron")).extracting(JsonNode::asInt)
+        .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, NEURONS).boxed().toList());
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"1, 4, 2500, 2000", "100, 400, 19, 18"})
+  void shouldLimitTheNeuronsOfALargeRecording(int tasks, int rows, int neurons, int listed) {
+    float[][][] silent = new float[tasks][rows][neurons];
+    JsonNode json = new ResponsesSection(new SplitPsths(silent, silent, silent, silent), 25).json(AttributeTable.ofRows(neurons));
+    assertThat(json.findValuesAsText("neuron")).hasSize(listed).doesNotHaveDuplicates();
+    assertThat(json.path("all").asInt()).isEqualTo(neurons);
   }
 }
