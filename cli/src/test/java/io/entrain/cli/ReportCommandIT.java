@@ -2,7 +2,9 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.result.Words;
 import io.entrain.result.report.PageServer;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,6 +163,19 @@ class ReportCommandIT {
           "data.test.traces.neurons.reverse(); const place = document.getElementById('page'); render(null, place);"
               + "render(html`<${Page} />`, place);" + DRAWN);
       assertThat(page.evaluate(picture).equals(chosen)).as("the same picture").isTrue();
+    }
+  }
+
+  @Test
+  void shouldRoundAsTheTerminalDoes() throws IOException, InterruptedException {
+    try (Browser page = browser().open(report().toUri(), "loops of training")) {
+      for (double tie : new double[] {0.15, 0.25, 0.35, 1.45, 95.05, 1234.55}) {
+        assertThat(page.evaluate("fixed(" + tie + ", 1)")).isEqualTo(Words.number("%.1f", tie));
+      }
+      assertThat(page.evaluate("[fixed(-0.15, 1), fixed(-1e-9, 1)].join()")).isEqualTo("\u22120.2,0.0");
+      assertThat(page.evaluate("withError('95.46', '1.6')")).isEqualTo("95.5 \u00b1 1.6\u00a0%");
+      assertThat(Double.parseDouble(page.evaluate("data.test.tasks[0].explained")))
+          .isEqualTo(TestResultsFile.read(directory.resolve(TestResultsFile.NAME)).correlations().getFirst().explainedShare());
     }
   }
 }

@@ -239,7 +239,7 @@ public final class ReportData {
           .put("loop", checkpoint.checkpoint().loop())
           .put("time", checkpoint.saved().truncatedTo(ChronoUnit.SECONDS).toString())
           .put("bytes", checkpoint.bytes())
-          .put("correlation", Series.number(checkpoint.checkpoint().correlations().mean()))
+          .put("correlation", Series.unrounded(checkpoint.checkpoint().correlations().mean()))
           .put("best", checkpoint.best());
     }
     return array;

@@ -93,6 +93,11 @@ final class Series {
     return Double.isFinite(value) ? new BigDecimal(value).round(DIGITS).stripTrailingZeros() : null;
   }
 
+  /** A number that the page prints. Rounded twice, it could differ from that in the terminal. Null if it is not finite. */
+  static @Nullable BigDecimal unrounded(double value) {
+    return Double.isFinite(value) ? BigDecimal.valueOf(value) : null;
+  }
+
   /** Numbers with the digits that a figure needs. */
   static ArrayNode numbers(double[] values) {
     ArrayNode array = JsonNodeFactory.instance.arrayNode(values.length);

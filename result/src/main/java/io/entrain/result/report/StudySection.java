@@ -81,8 +81,8 @@ record StudySection(Path directory, List<FoldScore> scores) {
   }
 
   private static void addShare(ObjectNode table, String column, Estimate share) {
-    table.withArrayProperty(column).add(Objects.toString(Series.number(100 * share.mean()), ""));
-    table.withArrayProperty(column + "_error").add(Objects.toString(Series.number(100 * share.error()), ""));
+    table.withArrayProperty(column).add(Objects.toString(Series.unrounded(100 * share.mean()), ""));
+    table.withArrayProperty(column + "_error").add(Objects.toString(Series.unrounded(100 * share.error()), ""));
   }
 
   private void addEffects(ObjectNode json) {

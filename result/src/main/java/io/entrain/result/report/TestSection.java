@@ -54,11 +54,11 @@ final class TestSection {
     ArrayNode tasks = json.putArray("tasks");
     for (int task = 0; task < results.tasks().size(); task++) {
       ObjectNode node = tasks.addObject();
-      node.put("rate_hz", Series.number(results.tasks().get(task).meanRateHz()));
+      node.put("rate_hz", Series.unrounded(results.tasks().get(task).meanRateHz()));
       if (!results.correlations().isEmpty()) {
         TestCorrelations measured = results.correlations().get(task);
-        node.put("explained", Series.number(measured.explainedShare()));
-        node.put("correlation", Series.number(TestCorrelations.Summary.of(measured.meanOfTrials()).mean()));
+        node.put("explained", Series.unrounded(measured.explainedShare()));
+        node.put("correlation", Series.unrounded(TestCorrelations.Summary.of(measured.meanOfTrials()).mean()));
       }
     }
     if (!results.correlations().isEmpty()) {

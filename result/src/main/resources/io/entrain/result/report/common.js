@@ -8,8 +8,10 @@ let data = JSON.parse(document.getElementById("data").textContent);
 /** A number as text, with as many digits as a reader needs. */
 const number = (value, digits = 6) => String(Number(value.toPrecision(digits))).replace("-", "−");
 const short = value => value == null ? "–" : number(value, 3);
-/** With the same number of decimals in all rows of a table. */
-const fixed = (value, decimals) => value == null ? "–" : value.toFixed(decimals).replace(/^-(?=[0.]*$)/, "").replace("-", "−");
+/** With the same number of decimals in all rows of a table. It rounds the decimal digits, as the terminal does: 0.15 gives 0.2. */
+const fixed = (value, decimals) => value == null ? "–" : new Intl.NumberFormat("en", {
+  minimumFractionDigits: decimals, maximumFractionDigits: decimals, useGrouping: false, signDisplay: "negative",
+}).format(String(value)).replace("-", "−");
 /** Only what is complete is 100 %. */
 const percent = value => value == null ? "–" : fixed(100 * value, value < 1 && value >= .995 ? 1 : 0) + "\u00a0%";
 const mean = values => {

@@ -1,11 +1,8 @@
 "use strict";
 const Card = ({ value, children }) => html`<div class="card"><strong>${value}</strong><span>${children}</span></div>`;
 
-/** Percent, with as many decimals as the error allows. */
-const withError = (value, error) => {
-  const decimals = Number(error) < 1 ? 1 : 0;
-  return error === "" ? percent(value / 100) : `${fixed(Number(value), decimals)} ± ${fixed(Number(error), decimals)}\u00a0%`;
-};
+/** A score in percent. It has one decimal, like the differences between scores. */
+const withError = (value, error) => `${fixed(Number(value), 1)}${error === "" ? "" : ` ± ${fixed(Number(error), 1)}`}\u00a0%`;
 
 /** A difference between two scores in percent, with its sign. */
 const inPoints = (value, error) => `${value >= 0 ? "+" : ""}${fixed(value, 1)}${Number.isFinite(error) ? ` ± ${fixed(error, 1)}` : ""}`;
