@@ -178,4 +178,14 @@ class ReportCommandIT {
           .isEqualTo(TestResultsFile.read(directory.resolve(TestResultsFile.NAME)).correlations().getFirst().explainedShare());
     }
   }
+
+  @Test
+  void shouldSuggestATestWithAsManyTrials() throws IOException, InterruptedException {
+    try (Browser page = browser().open(report().toUri(), "loops of training")) {
+      assertThat(page.evaluate("document.querySelector('#activity code').innerText")).isEqualTo("entrain test DIR -n 3 -i 1");
+      assertThat(CommandRun.succeed("test", directory, "--no-plot")).doesNotContain("1 trials");
+      page.open(report().toUri(), "in 1 trial with frozen weights");
+      assertThat(page.evaluate("document.getElementById('page').innerHTML")).doesNotContain("1 trials");
+    }
+  }
 }

@@ -33,7 +33,7 @@ final class TestDocument {
     if (results.trials() > 1) {
       document.finding(
           "Explained variance", Words.wholePercent(Vectors.mean(tasks, TestCorrelations::explainedShare)), Tone.PLAIN,
-          "of the targets, in " + results.trials() + " trials with frozen weights");
+          "of the targets, in " + Words.counted(results.trials(), "trial") + " with frozen weights");
     }
     document.finding(
         "Firing rate", Words.number("%.1f Hz", Vectors.mean(results.tasks(), TestResults.Task::meanRateHz)), Tone.PLAIN,

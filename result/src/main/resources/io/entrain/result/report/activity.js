@@ -7,7 +7,7 @@ const Raster = ({ title, trials, from, to, marks }) => {
     trials.forEach((trial, index) => trial.filter(time => time >= from).forEach(time =>
       pen.fillRect((time - from) / (to - from) * width - .8, (index + .1) * row, 1.6, Math.max(1, row * .8))));
   };
-  return html`<${TimeFigure} title=${title} label=${`${trials.reduce((sum, trial) => sum + trial.filter(time => time >= from).length, 0)} spikes in ${trials.length} trials`}
+  return html`<${TimeFigure} title=${title} label=${`${trials.reduce((sum, trial) => sum + trial.filter(time => time >= from).length, 0)} spikes in ${counted(trials.length, "trial")}`}
     from=${from} to=${to} marks=${marks} paint=${paint} drawn=${trials} height=${276}
     y=${{ label: "trial", ticks: trials.length > 1 ? [1, trials.length] : [1] }} />`;
 };
@@ -49,10 +49,12 @@ const Activity = ({ chosen, choose }) => {
   };
   const name = neuron => traces.neurons.find(each => each.neuron === neuron)?.name ?? `neuron ${neuron}`;
   const all = [...new Set([...traces.neurons, ...rates.neurons].map(each => each.neuron))];
+  const untraced = trace ? Array.from({ length: data.neurons }, (_, index) => index + 1)
+    .find(neuron => !traces.neurons.some(each => each.neuron === neuron)) : current;
   return html`<section id="activity"><h2>Activity</h2>
     <div class="bar"><label>Neuron <select value=${current} onChange=${event => choose(Number(event.target.value))}>
       ${all.map(neuron => html`<option value=${neuron}>${name(neuron)}${explained(neuron)}</option>`)}</select></label></div>
-    <p class="soft">${own && html`Mean firing rate of the network over ${trials} trials, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
+    <p class="soft">${own && html`Mean firing rate of the network over ${counted(trials, "trial")}, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
       Both are smoothed in the same way. `}The target of the synaptic current is what the network was trained on.</p>
     <div class="charts">${curves.map((lines, task) => html`
       <${Chart} title=${withTask("Firing rate", task)} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, highest]}
@@ -65,6 +67,6 @@ const Activity = ({ chosen, choose }) => {
         to=${traces.to_ms} marks=${marks(task)} />`)}
     </div>
     <p class="soft">${Object.keys(events).length > 0 && `Vertical lines: ${dashed(events)}. `}Currents have no unit; by default, the threshold
-      of the neurons is 1. ${trace ? "" : "Currents and spikes of this neuron were not kept. "}To see those of other
-      neurons: <code>entrain test DIR -i 17,42</code></p></section>`;
+      of the neurons is 1. ${trace ? "" : "Currents and spikes of this neuron were not kept. "}${untraced && html`To see those of
+      neuron ${untraced}, repeat the test: <code>entrain test DIR -n ${trials} -i ${untraced}</code>`}</p></section>`;
 };

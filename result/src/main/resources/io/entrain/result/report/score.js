@@ -119,7 +119,7 @@ const TrainingScore = () => {
       worked, not how well the network predicts other trials.</p>`}
     <div class="cards">
     ${test && html`<${Card} value=${percent(mean(test.tasks.map(task => task.explained)))}>
-      of the variance of the ${test.targets} training targets, explained in ${test.trials} trials with frozen weights. 0 % is what constant
+      of the variance of the ${test.targets} training targets, explained in ${counted(test.trials, "trial")} with frozen weights. 0 % is what constant
       currents reach<//>`}
     ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.correlation)))}>
       correlation of the mean current with its target, mean over neurons. 1 would mean equal shapes, whatever their sizes<//>`}
