@@ -188,4 +188,19 @@ class ReportCommandIT {
       assertThat(page.evaluate("document.getElementById('page').innerHTML")).doesNotContain("1 trials");
     }
   }
+
+  @Test
+  void shouldShowARecoveryOnlyWithItsDrawsAndNotes() throws IOException, InterruptedException {
+    StoredRelease.unpack(StoredRelease.FOLDER.resolve("jobs/8458bc76.zip"), folder);
+    directory = folder.resolve("generated");
+    run("perturb", directory, "--silence", "50%", "--from=0.1s", "--to=0.12s", "-n", 8, "--no-plot");
+    try (Browser page = browser().open(report().toUri(), "Perturbations")) {
+      assertThat(page.evaluate("document.querySelector('#perturbations table').innerText")).doesNotContain("recovery", "\u00b1");
+      assertThat(page.evaluate("document.getElementById('perturbations').innerText"))
+          .containsPattern(
+              "Recovery in the network: .* random draws of the neurons give .*\\s+Note: silence 50%, 0.1 to 0.12 s: The synapses")
+          .as("stored without a document").containsPattern("Recovery after silence .*: \\d+ \u00b1 \\d+\u00a0% in the network");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
 }

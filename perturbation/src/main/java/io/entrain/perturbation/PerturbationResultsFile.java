@@ -161,7 +161,6 @@ public final class PerturbationResultsFile {
       Function<String, double[]> ofRecovery = name -> recovers && file.exists(name) ? file.doubles(name) : new double[0];
       series.put("recovery", ofRecovery.apply("recovery_course"));
       series.put("final_recovery", ofRecovery.apply("recovery"));
-      series.put("recovery_period_ms", ofRecovery.apply("recovery_period_ms"));
       return series;
     }
   }

@@ -2,18 +2,21 @@
 /** The range of an effect in the recorded brain, from the cells of its ends. */
 const brainRange = (low, high) => low === "" ? "–" : `${fixed(Number(low), 2)} to ${fixed(Number(high), 2)}`;
 
+/** The result of a perturbation, whose notes have its recovery. One that was stored without a document has it only as a number. */
+const withRecovery = ({ title, course, document: result }) => {
+  const [recovery, error] = course?.final_recovery ?? [];
+  return result.answer || recovery == null ? result
+    : { ...result, notes: [`Recovery after ${title}: ${fixed(100 * recovery, 0)} ± ${percent(error)} in the network.`, ...result.notes] };
+};
+
 /** The effects of perturbations in the network, each with what the recording determines of it. */
 const Perturbations = () => {
-  const finalRecovery = table => table.course?.final_recovery ?? [];
   const rows = data.perturbations.flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
-    const [recovery, error] = finalRecovery(table);
-    const period = (table.course?.recovery_period_ms ?? []).map(ms => fixed(ms + (data.test ? startMs() : 0), 0)).join(" to ");
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`, brainRange(table.range_low_hz[row], table.range_high_hz[row]),
       html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>${
-        !table.document.answer && `: ${withFlags(table.explanation[row])}`}`,
-      html`${recovery != null && `${fixed(100 * recovery, 0)}\u00a0±\u00a0${fixed(100 * error, 0)}\u00a0%${period && `, ${period} ms`}`}`];
+        !table.document.answer && `: ${withFlags(table.explanation[row])}`}`];
   }));
   // A result that was stored without its figures gets some from its time courses.
   const figures = useMemo(() => data.perturbations
@@ -32,9 +35,8 @@ const Perturbations = () => {
       Times count from the event that recorded trials are aligned to. The change in the network has the 95 % interval of its sampling
       noise. Only recorded perturbation trials give a range for the brain; without them, even the sign may be wrong there.</p>
     <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
-      ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true },
-      { name: "recovery in the network", wide: true }]} />
-    ${data.perturbations.map(table => html`<${Result} result=${table.document} />`)}
+      ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true }]} />
+    ${data.perturbations.map(table => html`<${Result} result=${withRecovery(table)} />`)}
     ${figures.length > 0 && html`<p class="soft">These figures show the mean rate of the neurons that are neither perturbed nor hidden;
       of pooled sessions, only those
       count that can show the effect. Figures of perturbations with a recovery also show how much of the difference between conditions is
