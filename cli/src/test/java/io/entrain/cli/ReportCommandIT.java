@@ -8,6 +8,7 @@ import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -201,6 +202,29 @@ class ReportCommandIT {
               "Recovery in the network: .* random draws of the neurons give .*\\s+Note: silence 50%, 0.1 to 0.12 s: The synapses")
           .as("stored without a document").containsPattern("Recovery after silence .*: \\d+ \u00b1 \\d+\u00a0% in the network");
       assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldShowANewPerturbationWithoutAReload() throws IOException, InterruptedException {
+    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+      for (String neurons : List.of("1:4", "5:8")) {
+        run("perturb", directory, "--silence", neurons, "-n", 2, "--no-plot");
+        page.await("[...document.querySelectorAll('.result')].some(result => result.innerText.includes('silence " + neurons + "'))");
+      }
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldShowWhatHasChangedWhileItsTabWasHidden() throws IOException, InterruptedException {
+    String hidden = "Object.defineProperty(document, 'hidden', { value: %s, configurable: true });"
+        + "document.dispatchEvent(new Event('visibilitychange'))";
+    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+      page.evaluate(hidden.formatted(true));
+      run("test", directory, "-n", 5, "--no-plot");
+      page.evaluate(hidden.formatted(false));
+      page.awaitText("in 5 trials with frozen weights");
     }
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.result.report;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.entrain.files.DataFileException;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends what happens in a data directory to one browser, as server-sent events: each loop as it is completed, with its number as id, and
- * {@code results} if other files have changed. Whoever trains the network does not take part in it.
+ * {@code results} at first and if other files have changed. Whoever trains the network does not take part in it.
  */
 final class DirectoryEvents {
   private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -46,11 +47,12 @@ final class DirectoryEvents {
 
   /** Sends events until the browser has gone, which is an exception, or the thread is interrupted. */
   void send() throws IOException {
-    Map<String, FileTime> before = files();
+    // Files may have changed since the browser has read them, above all while its tab was hidden and had no connection.
+    Map<Path, FileTime> before = Map.of();
     int quiet = QUIET;
     while (!Thread.currentThread().isInterrupted()) {
       long begin = System.nanoTime();
-      Map<String, FileTime> now = files();
+      Map<Path, FileTime> now = files();
       boolean sent = sendLoops();
       if (!now.equals(before)) {
         event(last, JsonNodeFactory.instance.objectNode().put("kind", "results").toString());
@@ -106,13 +108,15 @@ final class DirectoryEvents {
   }
 
   /** When the files with results were changed, except those that change with every loop. */
-  private Map<String, FileTime> files() {
-    Map<String, FileTime> times = new HashMap<>();
-    try (Stream<Path> files = Files.list(directory)) {
-      files.filter(file -> ReportData.shows(file.getFileName().toString()))
-          .forEach(file -> times.put(file.getFileName().toString(), Objects.requireNonNullElse(time(file), FileTime.fromMillis(0))));
-    } catch (IOException _) {
-      // The directory may be replaced at this moment.
+  private Map<Path, FileTime> files() {
+    Map<Path, FileTime> times = new HashMap<>();
+    for (Path folder : List.of(directory, directory.resolve(PerturbationResultsFile.FOLDER))) {
+      try (Stream<Path> files = Files.list(folder)) {
+        files.filter(file -> ReportData.shows(directory.relativize(file).toString()))
+            .forEach(file -> times.put(file, Objects.requireNonNullElse(time(file), FileTime.fromMillis(0))));
+      } catch (IOException _) {
+        // The folder may not exist yet, or be replaced at this moment.
+      }
     }
     return times;
   }

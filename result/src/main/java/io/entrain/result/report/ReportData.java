@@ -19,6 +19,7 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Recipe;
@@ -60,7 +61,8 @@ public final class ReportData {
       Pattern.compile(
           "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
               + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
-              + Pattern.quote(ShardTimesFile.NAME));
+              + Pattern.quote(ShardTimesFile.NAME) + "|" + PerturbationResultsFile.FOLDER + ".+(\\.json|"
+              + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")");
 
   private final String program;
   private final ShownEvents events = new ShownEvents();
@@ -74,7 +76,7 @@ public final class ReportData {
   /** What the page shows of the last test that was read. The file is large, and seldom changes while a network is trained. */
   private record TestFile(Path path, List<FileTime> changed, ObjectNode section) {}
 
-  /** Whether the page must be read anew if this file changes. */
+  /** Whether the page must be read anew if this file changes. {@code file}: its path within the data directory. */
   static boolean shows(String file) {
     return SHOWN.matcher(file).matches();
   }
