@@ -204,4 +204,12 @@ class StudyReportIT {
       assertThat(text(page, "methods")).contains(titles).contains("Their times count from start of trial.");
     }
   }
+
+  @Test
+  void shouldRenewTheReportOfACrossValidationAfterAPerturbation() throws IOException {
+    Path copy = copyOfStudy("renewed");
+    CommandRun.succeed("report", copy);
+    CommandRun.succeed("perturb", copy, "--silence", "30%", "-n", 2);
+    assertThat(copy.resolve("report.html")).content().contains("silence 30%");
+  }
 }

@@ -107,9 +107,9 @@ public final class JobOutputs implements JobOutput.Provider {
           new TestOutput(screen, figures), context -> TestJob.run(test, context),
           (console, result) -> console.printAll(result, test.directory, figures));
       case PerturbRequest perturb when DirectoryIdentity.of(perturb.directory) instanceof DirectoryIdentity.Study -> new Shown<>(
-          new VerdictOutput(screen, perturb.directory, null), context -> PerturbFoldsJob.run(perturb, context), VerdictOutput::print);
+          new VerdictOutput(screen, perturb, null), context -> PerturbFoldsJob.run(perturb, context), VerdictOutput::print);
       case PerturbRequest perturb -> new Shown<>(
-          new VerdictOutput(screen, perturb.directory, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::print);
+          new VerdictOutput(screen, perturb, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::print);
       case CompareRequest compare when DirectoryIdentity.of(compare.directory) instanceof DirectoryIdentity.Study -> new Shown<>(
           new JobConsole(screen), context -> CompareFoldsJob.run(compare, context), (console, result) -> {
             console.screen.result(result);

@@ -1,19 +1,24 @@
 package io.entrain.cli.output;
 
 import io.entrain.cli.plot.Format;
+import io.entrain.config.ConfigException;
+import io.entrain.files.DataFileException;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.PerturbFoldsJob;
+import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.TimeJump;
+import io.entrain.request.PerturbRequest;
 import io.entrain.result.Document;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,12 +37,14 @@ public final class VerdictOutput extends JobConsole {
       @Nullable TimeJump timeJump, List<Path> files, List<Warning> warnings, List<Warning> caveats, Document document) {}
 
   private final Path directory;
+  private final boolean savesElsewhere;
   private final List<Path> written = new ArrayList<>();
 
   /** {@code figures}: their format; null: none are drawn. */
-  VerdictOutput(Screen screen, Path directory, @Nullable Format figures) {
+  VerdictOutput(Screen screen, PerturbRequest request, @Nullable Format figures) {
     super(screen, figures);
-    this.directory = directory;
+    directory = request.directory;
+    savesElsewhere = request.saveIn != null;
     holdWarnings();
   }
 
@@ -68,15 +75,28 @@ public final class VerdictOutput extends JobConsole {
         screen.line("");
       }
     }
-    show(result.document(), directory, Map.of(draws() ? "Figures" : "Tables", folderOf(written.getFirst())));
+    show(result.document(), directory, withReport(draws() ? "Figures" : "Tables", folderOf(written.getFirst())));
     printFiles(written);
   }
 
   void print(PerturbFoldsJob.Result result) {
     screen.logTo(directory.resolve(LOG));
     screen.result(result);
-    show(result.document(), directory, Map.of("Tables", folderOf(result.files().getFirst())));
+    show(result.document(), directory, withReport("Tables", folderOf(result.files().getFirst())));
     printFiles(result.files());
+  }
+
+  /** Adds the results to the report of the directory, if it has one. Returns the links to their folder and to this report. */
+  private Map<String, Path> withReport(String label, Path folder) {
+    Map<String, Path> links = new LinkedHashMap<>(Map.of(label, folder));
+    if (!savesElsewhere) {
+      try {
+        ReportJob.renew(directory, context(1)).ifPresent(report -> links.put("Report", report.file()));
+      } catch (ConfigException | DataFileException e) {
+        screen.notice("the results are saved, but the report was not renewed: " + e.getMessage());
+      }
+    }
+    return links;
   }
 
   /** The folder of a result, with the data directory as the user has named it. */

@@ -10,6 +10,7 @@ import io.entrain.result.report.ReportPage;
 import io.entrain.training.output.ResultFiles;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Writes all results of a data directory, or of a cross-validation, as one HTML page. */
 public final class ReportJob {
@@ -20,6 +21,11 @@ public final class ReportJob {
 
   public static Result run(ReportRequest request, JobContext context) {
     return context.run(reporter -> run(request, reporter));
+  }
+
+  /** Writes the report of a directory again if it has one. */
+  public static Optional<Result> renew(Path directory, JobContext context) {
+    return ReportPage.isIn(directory) ? Optional.of(run(ReportRequest.of(directory), context)) : Optional.empty();
   }
 
   private static Result run(ReportRequest request, Reporter reporter) {

@@ -93,12 +93,16 @@ public final class ReportData {
   /** What the page shows of any directory: its name, and the events of its runs on a cluster. */
   public ObjectNode withoutNetwork(Path directory) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("name", directory.toAbsolutePath().normalize().getFileName().toString());
+    json.put("name", name(directory));
     json.put("program", program);
     if (Files.exists(directory.resolve(EVENTS))) {
       json.set("events", events.of(directory.resolve(EVENTS)));
     }
     return json;
+  }
+
+  static String name(Path directory) {
+    return directory.toAbsolutePath().normalize().getFileName().toString();
   }
 
   /**

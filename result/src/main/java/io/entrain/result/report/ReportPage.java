@@ -1,5 +1,7 @@
 package io.entrain.result.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.files.AtomicFile;
@@ -8,10 +10,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +26,8 @@ public final class ReportPage {
   /** Name of the file in a data directory. */
   public static final String NAME = "report.html";
 
+  private static final String OTHER = "other";
+  private static final Pattern DATA = Pattern.compile("<script type=\"application/json\" id=\"data\">([^<]*)</script>");
   private static final List<String> STYLES = List.of("uPlot.min.css", "page.css");
   /** In the order in which they run. */
   private static final List<String> SCRIPTS =
@@ -44,7 +52,7 @@ public final class ReportPage {
     if (other != null) {
       ObjectNode compared = reader.json(other);
       compared.retain("name", "parameters", "curve");
-      data.set("other", compared);
+      data.set(OTHER, compared);
     }
     write(data, file);
   }
@@ -52,6 +60,21 @@ public final class ReportPage {
   /** Writes the page with data from {@link ReportData}. */
   public static void write(ObjectNode data, Path file) {
     AtomicFile.writeText(file, html(data, false));
+  }
+
+  /** Whether a data directory has a report of itself alone, and not one of another network, a comparison, or any other file. */
+  public static boolean isIn(Path directory) {
+    Path file = directory.resolve(NAME);
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    try {
+      Matcher element = DATA.matcher(Files.readString(file));
+      JsonNode data = new ObjectMapper().readTree(element.find() ? element.group(1) : "{}");
+      return data.path("name").asText().equals(ReportData.name(directory)) && !data.has(OTHER);
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** The page of a cluster, which asks the control API for runs, nodes and results. */
