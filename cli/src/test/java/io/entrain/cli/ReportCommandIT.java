@@ -108,7 +108,7 @@ class ReportCommandIT {
   void shouldKeepTheExtremesOfManyLoops() throws IOException, InterruptedException {
     String rows =
         IntStream.rangeClosed(1, 10_000)
-            .mapToObj(loop -> "%d,1,0.5,%d,0.25,0,%016x\r\n".formatted(loop, loop == 7777 ? 99 : loop == 3333 ? 1 : 5, loop))
+            .mapToObj(loop -> "%d,1,0.5,%d,0.25,0,%016x\r\n".formatted(loop, loop == 7777 ? 99 : loop == 3333 ? 1 : 5 + loop % 2, loop))
             .collect(Collectors.joining());
     Files.writeString(directory.resolve("learning-curve.csv"), "loop,task,elapsed_s,rate_hz,correlation,nan_neurons,digest\r\n" + rows);
     try (Browser page = browser().open(report().toUri(), "10000")) {
