@@ -47,6 +47,7 @@ class PulsesTest(unittest.TestCase):
         self.assertRegex(repr(first), r"8\srandom\sdraws")
         self.assertIn("doubted_recovery", [warning.kind for warning in first.warnings])
         self.assertRegex(repr(effects), r"(?s)in 0 of 2 \[1\].*Recovery after silence 30%, 0.1 to 0.15 s: -?\d+ to -?\d+ % in the networks")
+        self.assertRegex(repr(effects), r"in the networks;\s16\srandom\sdraws")
         self.assertIn(f"in the order of the fits: {100 * first.recovery:.0f} ± ", " ".join(effects.document.text().split()))
         assert first.document is not None
         self.assertEqual([figure.name for figure in first.document.figures], [f"{first.name}-effects", f"{first.name}-recovery"])

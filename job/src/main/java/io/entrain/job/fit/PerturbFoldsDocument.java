@@ -60,11 +60,10 @@ final class PerturbFoldsDocument {
 
   private static void addRecovery(String perturbation, PerturbFoldsJob.Recoveries recovery, Document document, Table details) {
     String after = "Recovery after " + perturbation;
-    document.note(after + ": " + EffectRows.spread(recovery.fits().stream().map(Estimate::mean).toList()) + " in the networks.");
+    String spread = EffectRows.spread(recovery.fits().stream().map(Estimate::mean).toList());
+    document.note(after + ": " + spread + " in the networks" + EffectRows.draws(recovery.draws()) + ".");
     String fits = recovery.fits().stream().map(fit -> Words.wholePercent(fit.mean(), fit.error())).collect(Collectors.joining(", "));
-    details.say(
-        "%s, in the order of the fits: %s of the usual difference between the conditions%s."
-            .formatted(after, fits, EffectRows.draws(recovery.draws())));
+    details.say(after + ", in the order of the fits: " + fits + " of the usual difference between the conditions.");
   }
 
   private static String agreement(String perturbation, UnitAgreement agreement) {
