@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -27,11 +28,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The page that a node serves, in a browser. */
+/** The page that a node serves, in each browser. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Browser.Kind.class)
 class ClusterPageIT {
   private static final int MANY = 100_000;
+
+  @Parameter
+  Browser.Kind kind;
 
   @TempDir
   Path folder;
@@ -46,10 +55,15 @@ class ClusterPageIT {
     // A loop takes so long that a page can follow each of them.
     Path data = TinyNetwork.in(folder.resolve("root/data"), "train_duration = 2 s\n");
     assertThat(CommandRun.of("init", data, "--threads", 1).code()).isZero();
-    Map<String, Object> settings =
+    startNode(Map.of());
+  }
+
+  private void startNode(Map<String, Object> more) throws InterruptedException, ExecutionException, TimeoutException {
+    Map<String, Object> settings = new HashMap<>(more);
+    settings.putAll(
         Map.of(
             "root", folder.resolve("root").toString(), "token", token.toString(), "port", 0, "api-port", 0, "data-port", 0, "threads", 1,
-            "name", "n1", "recovery.first-wait", "100ms", "size-trial", "0s");
+            "name", "n1", "recovery.first-wait", "100ms", "size-trial", "0s"));
     node =
         EntrainNode.start(
             ConfigFactory.parseMap(settings).atPath("entrain.node"), Release.version(), ApiServerFactory::open, _ -> {});
@@ -77,8 +91,12 @@ class ClusterPageIT {
     assertThat(run.code()).as(run.err()).isZero();
   }
 
+  private Browser browser() throws IOException, InterruptedException {
+    return new Browser(kind, Files.createTempDirectory(folder, "browser"));
+  }
+
   private Browser open(String server, String text) throws IOException, InterruptedException {
-    return new Browser(Files.createTempDirectory(folder, "browser")).open(server + "/#" + Files.readString(token).strip(), text);
+    return browser().open(server + "/#" + Files.readString(token).strip(), text);
   }
 
   private static String loops(int last) {
@@ -221,11 +239,11 @@ class ClusterPageIT {
     CommandRun printed = CommandRun.of("link", "--address", address, "--token", token);
     String link = printed.out().strip();
     assertThat(link).startsWith(address + "/#code=");
-    try (Browser page = new Browser(Files.createTempDirectory(folder, "browser")).open(link, "n1 (leads)")) {
+    try (Browser page = browser().open(link, "n1 (leads)")) {
       assertThat(page.evaluate("location.href + document.cookie")).isEqualTo(address + "/");
       page.open(address + "/?", "n1 (leads)");
     }
-    try (Browser page = new Browser(Files.createTempDirectory(folder, "browser")).open(link, "the link has been used")) {
+    try (Browser page = browser().open(link, "the link has been used")) {
       page.evaluate("document.querySelector('input').value = '" + Files.readString(token).strip() + "'");
       page.click("Log in");
       page.awaitText("n1 (leads)");
@@ -252,9 +270,29 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldFollowAndControlARunOverHttps() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    stop();
+    Path certificates = folder.resolve("certs");
+    CommandRun.succeed("certs", certificates, "--node", "127.0.0.1");
+    startNode(Map.of("tls", certificates.resolve("127.0.0.1").toString()));
+    Path authority = certificates.resolve("ca/ca.pem");
+    String link = CommandRun.of("link", "--address", address, "--token", token, "--ca", authority).out().strip();
+    assertThat(link).startsWith("https://");
+    try (Browser page = browser().open(link, "n1 (leads)")) {
+      run("submit", "data", "-n", MANY, "--ca", authority);
+      page.click("data");
+      page.await("data.curve.loops > 3");
+      page.click("pause");
+      page.awaitText("paused");
+      page.open(address + "/?", "loops of training");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
     run("submit", "data", "-n", 1, "--wait");
-    try (Browser page = new Browser(Files.createTempDirectory(folder, "browser")).open(address + "/#wrong", "token")) {
+    try (Browser page = browser().open(address + "/#wrong", "token")) {
       assertThat(page.count("td button")).isZero();
     }
   }
