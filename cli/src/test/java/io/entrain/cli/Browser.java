@@ -41,6 +41,21 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
+  /** Sets the width of the window in pixels, and waits until the page has been drawn with it. */
+  Browser width(int width) {
+    process.resize(width, 800, false);
+    await("innerWidth === " + width);
+    evaluate("new Promise(done => requestAnimationFrame(() => done(0)))");
+    return this;
+  }
+
+  /** The text of tables, commands and paragraphs of which a part is out of view at the side. */
+  String cutOff() {
+    return evaluate("""
+        [...document.querySelectorAll('html, .scroll, pre')].filter(each => each.scrollWidth > each.clientWidth)
+          .map(each => each.textContent.slice(0, 100)).join()""");
+  }
+
   /** Opens a page and waits until it shows a text. */
   Browser open(Object address, String text) {
     process.navigate(address.toString());

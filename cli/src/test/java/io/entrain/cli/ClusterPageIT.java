@@ -290,6 +290,19 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldShowAllButtonsAndColumnsInANarrowWindow() throws IOException, InterruptedException {
+    run("submit", "data", "-n", MANY);
+    try (Browser page = open(address, "pause").width(600)) {
+      page.click("data");
+      page.awaitText("loops of training");
+      for (int width : new int[] {600, 375, 640, 900}) {
+        assertThat(page.width(width).cutOff()).as("cut off at %d px", width).isEmpty();
+      }
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
     run("submit", "data", "-n", 1, "--wait");
     try (Browser page = browser().open(address + "/#wrong", "token")) {
