@@ -250,6 +250,14 @@ class ClusterPageIT {
     }
   }
 
+  @Test
+  void shouldLogInWithANewLinkInTheSameTab() throws IOException, InterruptedException {
+    try (Browser page = browser().open(address + "/#code=used", "the link has been used")) {
+      page.open(CommandRun.of("link", "--address", address, "--token", token).out().strip(), "n1 (leads)");
+      assertThat(page.evaluate("location.href")).isEqualTo(address + "/");
+    }
+  }
+
   /** Browsers open only six connections to a host. */
   @Test
   void shouldHaveNoConnectionWhileItsTabIsHidden() throws IOException, InterruptedException {

@@ -13,6 +13,10 @@ if (linkedSecret) {
     sessionStorage.setItem("token", linkedSecret);
   }
 }
+// Browsers do not load a page again for a link that differs only after #.
+if (data.name == null) {
+  addEventListener("hashchange", () => location.reload());
+}
 const token = data.cluster ? null : sessionStorage.getItem("token");
 
 const request = async (path, options = {}, headers = {}) => {
