@@ -311,6 +311,34 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldKeepTheResultsWhenTheirRunIsChosenAgain() throws IOException, InterruptedException {
+    run("submit", "data", "-n", 1, "--wait");
+    try (Browser page = open(address, "1 of 1")) {
+      page.click("data");
+      page.awaitText("Repeat and cite");
+      page.click("data");
+      assertThat(page.evaluate("data.name")).isEqualTo("data");
+      assertThat(page.evaluate("document.body.innerText")).contains("Repeat and cite");
+    }
+  }
+
+  @Test
+  void shouldSayWhyARunHasNoResultsUntilItHasThemAgain() throws IOException, InterruptedException {
+    run("submit", "data", "-n", 1, "--wait");
+    try (Browser page = open(address, "1 of 1")) {
+      page.click("data");
+      page.awaitText("Repeat and cite");
+      Files.move(folder.resolve("root/data"), folder.resolve("moved"));
+      page.open(address + "/?", "The results cannot be read: the directory of the run does not exist");
+      page.awaitText("n1 (leads)");
+      assertThat(page.evaluate("document.body.innerText")).contains("does not exist").doesNotContain("Reading the results");
+      Files.move(folder.resolve("moved"), folder.resolve("root/data"));
+      page.awaitText("Repeat and cite");
+      assertThat(page.count(".problem")).isZero();
+    }
+  }
+
+  @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
     run("submit", "data", "-n", 1, "--wait");
     try (Browser page = browser().open(address + "/#wrong", "token")) {

@@ -53,6 +53,9 @@ final class ResultsPage {
   /** A cross-validation shows its folds. A job that has not created its network yet shows only its events. */
   private String results(RunView run) {
     Path directory = context.roots().resolve(run.directory());
+    if (run.times().ended() != null && !Files.isDirectory(directory)) {
+      throw Problem.of(409, "the directory of the run does not exist");
+    }
     boolean hasNetwork = !(DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study)
         && (run.settings().job() == null || Files.exists(directory.resolve(ConfigLoader.FILE_NAME)));
     return hasNetwork ? data.text(directory) : FoldStatus.page(directory, data).toString();

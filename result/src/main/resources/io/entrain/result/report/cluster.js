@@ -1,6 +1,6 @@
 "use strict";
 /* All runs and nodes of a cluster, and the results of the chosen run. */
-const NODES_MS = 10000;
+const POLL_MS = 10000;
 const COMMANDS = {
   queued: ["cancel"], running: ["pause", "checkpoint", "stop", "cancel"], paused: ["resume", "stop", "cancel"], recovering: ["cancel"],
   stopping: ["cancel"], stopped: ["resume"], failed: ["resume"], lost: ["resume"],
@@ -9,6 +9,12 @@ const QUESTIONS = {
   stop: "Stop this run after the present loop? It saves a checkpoint first.",
   cancel: "Cancel this run? What was trained since the last checkpoint is lost.",
   drain: "Shut this node down? The other nodes take over its neurons first.",
+};
+
+/** Repeats a request while the tab is shown. Returns a function that ends this. */
+const repeat = read => {
+  const timer = setInterval(() => document.hidden || read(), POLL_MS);
+  return () => clearInterval(timer);
 };
 
 /** More ended runs than this are folded. */
@@ -100,13 +106,12 @@ const Logs = () => {
   const [open, setOpen] = useState(false);
   const [logs, setLogs] = useState(null);
   useEffect(() => {
-    const read = () => document.hidden || ask("/api/v1/logs").then(answer => setLogs(answer.logs)).catch(() => {}); // The stream fails, too.
+    const read = () => ask("/api/v1/logs").then(answer => setLogs(answer.logs)).catch(() => {}); // The stream fails, too.
     if (!open) {
       return undefined;
     }
     read();
-    const timer = setInterval(read, NODES_MS);
-    return () => clearInterval(timer);
+    return repeat(read);
   }, [open]);
   return html`<details onToggle=${event => setOpen(event.target.open)}><summary>Warnings and errors in the logs</summary>
     ${logs?.length === 0 && html`<p>None in the last seven days.</p>`}
@@ -153,6 +158,7 @@ const Overview = ({ close }) => {
   const [chosen, setChosen] = useState(linkedRun ?? sessionStorage.getItem("run"));
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
+  const [whyNoResults, setWhyNoResults] = useState("");
   const [answer, setAnswer] = useState("");
   const current = useRef({});
   const read = async () => {
@@ -165,11 +171,16 @@ const Overview = ({ close }) => {
     if (!chosen) {
       return undefined;
     }
-    const results = source(`/api/v1/runs/${encodeURIComponent(chosen)}/results`, () => setNumber(number => number + 1));
+    const results = source(`/api/v1/runs/${encodeURIComponent(chosen)}/results`, () => {
+      setWhyNoResults("");
+      setNumber(number => number + 1);
+    }, error => setWhyNoResults(reason(error)));
     current.current = { run: chosen, results };
-    results.load().catch(error => setProblem(reason(error)));
+    results.refresh();
     return results.end;
   }, [chosen]);
+  // A run that has ended sends no event after which its results would be read again.
+  useEffect(() => whyNoResults ? repeat(() => current.current.results.refresh()) : undefined, [whyNoResults]);
   useEffect(() => follow("/api/v1/stream", read, event => {
     if (event.run === current.current.run) {
       current.current.results.receive(event);
@@ -182,13 +193,15 @@ const Overview = ({ close }) => {
     }
   }, (text, status) => status === 401 ? close() : setProblem(text)), []);
   // No event tells that a node has joined or left.
-  useEffect(() => {
-    const timer = setInterval(() => document.hidden || read().catch(() => {}), NODES_MS);
-    return () => clearInterval(timer);
-  }, []);
+  useEffect(() => repeat(() => read().catch(() => {})), []);
   const choose = run => {
+    if (run === chosen) {
+      current.current.results?.refresh();
+      return;
+    }
+    current.current.results?.end();
     data = {};
-    setProblem("");
+    setWhyNoResults("");
     sessionStorage.setItem("run", run);
     setChosen(run);
   };
@@ -209,5 +222,7 @@ const Overview = ({ close }) => {
     <${Warnings} nodes=${nodes} problems=${problems} />
     <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} />
     <${Nodes} nodes=${nodes} runs=${runs} caller=${caller} drain=${drain} />
-    ${caller.access === "command" && html`<${Logs} />`}${chosen && html`<${Results} key=${chosen} problem=${problem} />`}`;
+    ${caller.access === "command" && html`<${Logs} />`}
+    ${whyNoResults !== problem && html`<${Problem} text=${whyNoResults && "The results cannot be read: " + whyNoResults} />`}
+    ${chosen && html`<${Results} key=${chosen} problem=${problem || whyNoResults} />`}`;
 };

@@ -6,10 +6,12 @@ const RETRY_MS = 2000;
 /** The server sends something at least every 20 seconds. */
 const SILENCE_MS = 60000;
 
+const IS_CLUSTER_PAGE = data.cluster === true;
+
 const [linkedSecret, linkedRun] = (data.name == null && location.hash.slice(1) || "").split("/");
 if (linkedSecret) {
   history.replaceState(null, "", location.pathname);
-  if (!data.cluster) {
+  if (!IS_CLUSTER_PAGE) {
     sessionStorage.setItem("token", linkedSecret);
   }
 }
@@ -17,7 +19,7 @@ if (linkedSecret) {
 if (data.name == null) {
   addEventListener("hashchange", () => location.reload());
 }
-const token = data.cluster ? null : sessionStorage.getItem("token");
+const token = IS_CLUSTER_PAGE ? null : sessionStorage.getItem("token");
 
 const request = async (path, options = {}, headers = {}) => {
   const authorization = token == null ? {} : { Authorization: "Bearer " + token };
@@ -32,7 +34,7 @@ const request = async (path, options = {}, headers = {}) => {
 };
 /** A firewall may have forgotten the connection to a node. The browser would then wait for many minutes. */
 const ask = async (path, method = "GET") =>
-  (await request(path, { method, signal: data.cluster ? AbortSignal.timeout(SILENCE_MS) : null })).json();
+  (await request(path, { method, signal: IS_CLUSTER_PAGE ? AbortSignal.timeout(SILENCE_MS) : null })).json();
 const reason = error => error instanceof Error && !(error instanceof TypeError) && !["AbortError", "TimeoutError"].includes(error.name)
   ? error.message : "Entrain does not answer. This page shows what it knew last.";
 
@@ -129,8 +131,8 @@ const addLoop = loop => {
   return true;
 };
 
-/** Reads results from `path`, one request after the other, and calls `changed` when there are new ones. */
-const source = (path, changed) => {
+/** Reads results from `path`, one request after the other. Calls `changed` when there are new ones, and `failed` with an error. */
+const source = (path, changed, failed) => {
   let reading = null;
   let again = false;
   let ended = false;
@@ -159,8 +161,10 @@ const source = (path, changed) => {
     reading ??= read().finally(() => { reading = null; });
     return reading;
   };
+  const refresh = () => load().catch(error => ended || failed(error));
   return {
     load,
+    refresh,
     end: () => { ended = true; },
     /** Takes an event of this directory. Loops that are completed while the results are read are added afterwards. */
     receive: event => {
@@ -169,7 +173,7 @@ const source = (path, changed) => {
       } else if (event.kind === "loop" && addLoop(event.loop)) {
         changed();
       } else if (event.kind !== "repeated") {
-        load().catch(() => {}); // The stream fails, too, and says why.
+        refresh();
       }
     },
   };
@@ -187,8 +191,9 @@ const Directory = () => {
   useEffect(() => {
     const results = source("data.json", () => {
       document.title = data.name;
+      setProblem("");
       setNumber(number => number + 1);
-    });
+    }, error => setProblem(reason(error)));
     return follow("stream", async () => {
       await results.load();
       return data.curve?.loops ?? 0;

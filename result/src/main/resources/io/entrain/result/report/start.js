@@ -25,4 +25,4 @@ new MutationObserver(fitToWindow)
   .observe(document.getElementById("page"), { subtree: true, childList: true, characterData: true, attributeFilter: ["open"] });
 
 document.getElementById("page").replaceChildren();
-render(data.name != null ? html`<${Results} />` : data.cluster ? html`<${Cluster} />` : html`<${Directory} />`, document.getElementById("page"));
+render(html`<${data.name != null ? Results : IS_CLUSTER_PAGE ? Cluster : Directory} />`, document.getElementById("page"));
