@@ -99,6 +99,11 @@ class ClusterPageIT {
     return browser().open(server + "/#" + Files.readString(token).strip(), text);
   }
 
+  /** An expression for the text of the first row whose first cell begins with a name. */
+  private static String row(String name) {
+    return "[...document.querySelectorAll('tbody tr')].find(row => row.cells[0].innerText.startsWith('" + name + "')).innerText";
+  }
+
   private static String loops(int last) {
     return IntStream.rangeClosed(1, last).mapToObj(Integer::toString).collect(Collectors.joining(","));
   }
@@ -335,6 +340,20 @@ class ClusterPageIT {
       Files.move(folder.resolve("moved"), folder.resolve("root/data"));
       page.awaitText("Repeat and cite");
       assertThat(page.count(".problem")).isZero();
+    }
+  }
+
+  @Test
+  void shouldShowBehindWhichRunAnotherOneWaits() throws IOException, InterruptedException {
+    CommandRun.succeed("init", TinyNetwork.in(folder.resolve("root/urgent"), "train_duration = 2 s\n"), "--threads", 1);
+    run("submit", "data", "-n", MANY);
+    try (Browser page = open(address, " left")) {
+      run("submit", "urgent", "-n", MANY, "--priority", 1);
+      String ahead = page.await(row("data") + ".match(/behind run (\\S+)/)[1]");
+      assertThat(page.evaluate(row("data"))).contains("waiting").doesNotContain("running", " left");
+      assertThat(page.evaluate(row("urgent"))).contains(ahead);
+      run("cancel", ahead);
+      page.await("/running[^]* left/.test(" + row("data") + ")");
     }
   }
 

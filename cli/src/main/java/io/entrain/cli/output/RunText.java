@@ -73,6 +73,9 @@ public final class RunText {
     if (!run.path("state").asText().equals("running") || loop.isMissingNode() || loop.isNull() || !job(run).isEmpty()) {
       return "";
     }
+    if (!run.path("waiting_for").asText().isEmpty()) {
+      return "";
+    }
     if (run.path("completed_loop").asInt() <= 1) {
       return ""; // the first loop is slow, because code is compiled in it
     }

@@ -45,6 +45,14 @@ class RunTextTest {
   }
 
   @Test
+  void shouldShowNoTimeLeftWhileARunWaits() throws IOException {
+    JsonNode run = new ObjectMapper().readTree("""
+        {"state": "running", "waiting_for": "waits for a node", "completed_loop": 10, "last_loop": 40,
+         "last_progress": "2026-11-25T13:00:00Z", "last_loop_result": {"elapsed_seconds": 600}}""");
+    assertThat(RunText.timeLeft(run, Instant.parse("2026-11-25T13:00:01Z"))).isEmpty();
+  }
+
+  @Test
   void shouldShowAllInstantsWithTheSameWidth() {
     assertThat(RunText.second(TextNode.valueOf("2026-11-25T13:15:46.108242582Z"))).isEqualTo("2026-11-25T13:15:46Z");
     assertThat(RunText.second(TextNode.valueOf("2026-11-25T13:16:00Z"))).isEqualTo("2026-11-25T13:16:00Z");

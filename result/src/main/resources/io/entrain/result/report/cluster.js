@@ -33,8 +33,11 @@ const detail = text => text && html`<div class="soft">${text}</div>`;
 /** Time for work between two loops, such as a checkpoint. */
 const ALLOWED_PAUSE_S = 10;
 
+/** A run that has given its nodes to another one keeps the state "running" in the API. */
+const shownState = run => run.state === "running" && run.waiting_for ? "waiting" : run.state;
+
 /** Estimated from the last loop, unless that was the slow first one, or the next one is overdue. */
-const timeLeft = ({ state, last_loop, completed_loop, last_loop_result, last_progress }) => state === "running" && last_loop_result
+const timeLeft = ({ last_loop, completed_loop, last_loop_result, last_progress }) => last_loop_result
   && completed_loop > 1 && completed_loop < last_loop
   && (Date.now() - Date.parse(last_progress)) / 1000 <= 2 * last_loop_result.elapsed_seconds + ALLOWED_PAUSE_S
   && detail(duration((last_loop - completed_loop) * last_loop_result.elapsed_seconds) + " left");
@@ -54,7 +57,7 @@ const progress = run => {
   const [done, total, unit] = run.tasks ? [run.tasks_done, run.tasks, "task"] : [run.completed_loop, run.last_loop, "loop"];
   const correlation = run.last_loop_result?.correlation;
   return html`${total ? html`<progress max=${total} value=${done}></progress><div>${done} of ${counted(total, unit)}</div>`
-    : done > 0 && counted(done, unit)}${timeLeft(run)}${detail(run.stage)}${lastProgress(run)}
+    : done > 0 && counted(done, unit)}${shownState(run) === "running" && timeLeft(run)}${detail(run.stage)}${lastProgress(run)}
     ${correlation != null && detail("correlation " + fixed(correlation, 3))}`;
 };
 
@@ -69,8 +72,9 @@ const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} c
     columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true }, { name: "progress" },
     { name: "submitted (UTC)" }, { name: "", wide: true, plain: true }]}
     rows=${runs.map(run => [
-      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${detail(run.settings.job?.kind ?? "train")}${people(run)}`,
-      html`${run.state}${detail(run.waiting_for || run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
+      html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${detail(run.settings.job?.kind ?? "train")}
+        <div class="soft id">${run.id}</div>${people(run)}`,
+      html`${shownState(run)}${detail(run.waiting_for || run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
       progress(run), runTimes(run),
       ((mayControl(caller, run) && COMMANDS[run.state]) || []).filter(name => !(run.settings.job && name === "checkpoint"))
         .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
