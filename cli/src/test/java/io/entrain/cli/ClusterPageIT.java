@@ -118,6 +118,8 @@ class ClusterPageIT {
       page.awaitText("running");
       page.await("/(seconds?|minutes|hours) left/.test(document.body.innerText)");
       page.awaitText("last progress ");
+      page.await("!document.body.innerText.includes('was requested')");
+      assertThat(page.count(".problem")).isZero();
       page.await("(Date.now = () => new Date().getTime() + 3600000) && !/(seconds?|minutes|hours) left/.test(document.body.innerText)");
       assertThat(page.problems()).isEmpty();
     }
@@ -354,6 +356,20 @@ class ClusterPageIT {
       assertThat(page.evaluate(row("urgent"))).contains(ahead);
       run("cancel", ahead);
       page.await("/running[^]* left/.test(" + row("data") + ")");
+    }
+  }
+
+  @Test
+  void shouldShowWhyACommandIsRefusedUntilThisIsClosed() throws IOException, InterruptedException {
+    run("submit", "data", "-n", MANY);
+    try (Browser page = open(address, " left")) {
+      run("stop", "data");
+      page.awaitText("stopped");
+      Files.move(folder.resolve("root/data"), folder.resolve("moved"));
+      page.click("resume");
+      assertThat(page.await("document.querySelector('.refusal').innerText")).startsWith("data: ").contains("no longer exists");
+      page.click("Close");
+      page.await("!document.querySelector('.problem')");
     }
   }
 

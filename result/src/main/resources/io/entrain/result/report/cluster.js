@@ -1,6 +1,7 @@
 "use strict";
 /* All runs and nodes of a cluster, and the results of the chosen run. */
 const POLL_MS = 10000;
+const OPERATION_POLL_MS = 500;
 const COMMANDS = {
   queued: ["cancel"], running: ["pause", "checkpoint", "stop", "cancel"], paused: ["resume", "stop", "cancel"], recovering: ["cancel"],
   stopping: ["cancel"], stopped: ["resume"], failed: ["resume"], lost: ["resume"],
@@ -68,13 +69,14 @@ const runTimes = ({ submitted, started, ended }) => html`${moment(submitted).sli
 /** Whether the token of the page may control a run. */
 const mayControl = ({ name, access }, run) => access === "command" || (access === "own" && run.owner === name);
 
-const RunTable = ({ runs, caller, chosen, choose, command }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
+const RunTable = ({ runs, caller, chosen, choose, command, pending }) => html`<${Table} chosen=${runs.findIndex(run => run.id === chosen)}
     columns=${[{ name: "data directory", wide: true, plain: true }, { name: "state", wide: true }, { name: "progress" },
     { name: "submitted (UTC)" }, { name: "", wide: true, plain: true }]}
     rows=${runs.map(run => [
       html`<button onClick=${() => choose(run.id)}>${run.directory}</button>${detail(run.settings.job?.kind ?? "train")}
         <div class="soft id">${run.id}</div>${people(run)}`,
-      html`${shownState(run)}${detail(run.waiting_for || run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}`,
+      html`${shownState(run)}${detail(run.waiting_for || run.reason)}${run.recoveries > 0 && detail("recoveries: " + run.recoveries)}
+        ${pending.filter(operation => operation.run === run.id).map(operation => detail(operation.kind + " was requested"))}`,
       progress(run), runTimes(run),
       ((mayControl(caller, run) && COMMANDS[run.state]) || []).filter(name => !(run.settings.job && name === "checkpoint"))
         .map(name => html`<button class="action" onClick=${() => command(run, name)}>${name}</button> `),
@@ -157,13 +159,26 @@ const Cluster = () => {
     : access === "closed" ? html`<${Entrance} problem=${problem} enter=${enter} />` : "";
 };
 
+/** Waits until an operation on a run is done. Fails with its reason. */
+const completion = async operation => {
+  while (operation.state === "pending") {
+    await new Promise(resolve => setTimeout(resolve, OPERATION_POLL_MS));
+    await shown();
+    operation = await ask(`/api/v1/operations/${encodeURIComponent(operation.id)}`);
+  }
+  if (operation.state === "failed") {
+    throw new Error(operation.detail);
+  }
+};
+
 const Overview = ({ close }) => {
   const [{ runs, nodes, problems, caller }, setLists] = useState({ runs: [], nodes: [], problems: [], caller: {} });
   const [chosen, setChosen] = useState(linkedRun ?? sessionStorage.getItem("run"));
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
   const [whyNoResults, setWhyNoResults] = useState("");
-  const [answer, setAnswer] = useState("");
+  const [pending, setPending] = useState([]);
+  const [refusal, setRefusal] = useState("");
   const current = useRef({});
   const read = async () => {
     const { runs, last_event } = await ask("/api/v1/runs");
@@ -171,6 +186,7 @@ const Overview = ({ close }) => {
     setLists({ runs: runs.reverse(), nodes, problems, caller: await ask("/api/v1/caller") });
     return last_event;
   };
+  const refresh = () => read().catch(() => {}); // The stream fails, too, and says why.
   useEffect(() => {
     if (!chosen) {
       return undefined;
@@ -193,11 +209,11 @@ const Overview = ({ close }) => {
       setLists(({ runs, ...rest }) => ({ ...rest, runs: runs.map(run => run.id === event.run
         ? { ...run, completed_loop: event.loop.loop, last_loop_result: event.loop, last_progress: event.time } : run) }));
     } else {
-      read().catch(() => {}); // The stream fails, too, and says why.
+      refresh();
     }
   }, (text, status) => status === 401 ? close() : setProblem(text)), []);
   // No event tells that a node has joined or left.
-  useEffect(() => repeat(() => read().catch(() => {})), []);
+  useEffect(() => repeat(refresh), []);
   const choose = run => {
     if (run === chosen) {
       current.current.results?.refresh();
@@ -209,22 +225,24 @@ const Overview = ({ close }) => {
     sessionStorage.setItem("run", run);
     setChosen(run);
   };
-  const post = async (path, subject, name) => {
+  const perform = async (subject, name, action) => {
     if (QUESTIONS[name] && !confirm(`${subject}\n\n${QUESTIONS[name]}`)) {
       return;
     }
-    try {
-      await ask(`${path}/${name}`, "POST");
-      setAnswer(`${subject}: ${name} was requested`);
-    } catch (error) {
-      setAnswer(reason(error));
-    }
+    setRefusal("");
+    await action().catch(error => setRefusal(`${subject}: ${reason(error)}`));
+    refresh();
   };
-  const command = (run, name) => post(`/api/v1/runs/${encodeURIComponent(run.id)}`, run.directory, name);
-  const drain = node => post(`/api/v1/nodes/${encodeURIComponent(node.name)}`, node.name, "drain");
-  return html`<${Problem} text=${problem || answer} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
+  const command = (run, name) => perform(run.directory, name, async () => {
+    const operation = await ask(`/api/v1/runs/${encodeURIComponent(run.id)}/${name}`, "POST");
+    setPending(all => [...all, operation]);
+    await completion(operation).finally(() => setPending(all => all.filter(each => each !== operation)));
+  });
+  const drain = node => perform(node.name, "drain", () => ask(`/api/v1/nodes/${encodeURIComponent(node.name)}/drain`, "POST"));
+  return html`<${Problem} text=${problem} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
+    ${refusal && html`<p role="alert" class="problem refusal">${refusal} <button onClick=${() => setRefusal("")}>Close</button></p>`}
     <${Warnings} nodes=${nodes} problems=${problems} />
-    <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} />
+    <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} pending=${pending} />
     <${Nodes} nodes=${nodes} runs=${runs} caller=${caller} drain=${drain} />
     ${caller.access === "command" && html`<${Logs} />`}
     ${whyNoResults !== problem && html`<${Problem} text=${whyNoResults && "The results cannot be read: " + whyNoResults} />`}
