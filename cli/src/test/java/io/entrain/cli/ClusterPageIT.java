@@ -374,6 +374,20 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldLeaveNothingToTheNextPersonAfterALogout() throws IOException, InterruptedException {
+    run("submit", "data", "-n", 1, "--wait");
+    try (Browser page = open(address, "Logged in with the cluster's token")) {
+      page.click("data");
+      page.awaitText("Repeat and cite");
+      page.click("Log out");
+      page.awaitText("Log in");
+      assertThat(page.evaluate("JSON.stringify(data) + sessionStorage.length")).isEqualTo("{}0");
+      page.open(address + "/?", "Log in");
+      assertThat(page.count(".problem")).isZero();
+    }
+  }
+
+  @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
     run("submit", "data", "-n", 1, "--wait");
     try (Browser page = browser().open(address + "/#wrong", "token")) {

@@ -8,6 +8,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import io.entrain.cluster.security.AccessList;
 import io.entrain.cluster.security.AccessList.Caller;
 import io.entrain.config.ConfigException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -125,9 +126,19 @@ record Authentication(AccessList access, Sessions sessions, boolean secure) {
               : "the token is wrong",
           "");
     }
+    return withCookie(request, sessions.begin(caller.get()), Sessions.SESSION_LIFE);
+  }
+
+  /** Ends the session of a browser, so that a copy of its cookie is refused, too. */
+  HttpResponse logout(HttpRequest request) {
+    cookie(request).ifPresent(sessions::end);
+    return withCookie(request, "", Duration.ZERO);
+  }
+
+  private HttpResponse withCookie(HttpRequest request, String session, Duration life) {
     String cookie =
         "%s=%s; Path=/; HttpOnly; SameSite=Strict; Max-Age=%d%s".formatted(
-            cookieName(request), sessions.begin(caller.get()), Sessions.SESSION_LIFE.toSeconds(), secure ? "; Secure" : "");
+            cookieName(request), session, life.toSeconds(), secure ? "; Secure" : "");
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT).addHeader(RawHeader.create("Set-Cookie", cookie));
   }
 }

@@ -180,6 +180,10 @@ enum Endpoint {
           .takes(Authentication.Login.class)
           .answers(204, "The browser is logged in.", "")
           .refuses(401)),
+  LOG_OUT(
+      "access",
+      ask("session/end", "Log a browser out. Its cookie is refused from then on, and its streams end.")
+          .answers(204, "The browser is logged out.", "")),
   GET_CALLER(
       "access",
       get("caller", "Find out whose token this is.")

@@ -86,6 +86,7 @@ final class Routes {
       case REMOVE_DIRECTORY -> directories.remove(request.caller(), body);
       case CREATE_CODE -> completedFuture(authentication.code(request.caller()));
       case LOG_IN -> completedFuture(authentication.login(request.http(), body));
+      case LOG_OUT -> completedFuture(authentication.logout(request.http()));
       case GET_CALLER -> completedFuture(Authentication.describe(request.caller()));
       case LIST_NODES -> runs.nodes();
       case DRAIN_NODE -> runs.drain(request, id);

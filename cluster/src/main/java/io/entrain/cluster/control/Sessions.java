@@ -50,6 +50,10 @@ final class Sessions {
     return Optional.ofNullable(sessions.get(session)).map(Entry::caller);
   }
 
+  synchronized void end(String session) {
+    sessions.remove(session);
+  }
+
   private String add(Map<String, Entry> entries, Duration life, Caller caller) {
     expire(entries, life);
     if (entries.size() >= MOST) {

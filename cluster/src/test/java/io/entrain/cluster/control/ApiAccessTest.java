@@ -217,13 +217,34 @@ class ApiAccessTest {
 
   @Test
   void shouldEndTheSilentStreamOfABrowserWhoseTokenIsReplaced() throws InterruptedException {
-    String login = "{\"token\": \"" + tokens.get("anna").reveal() + "\"}";
-    String cookie = send(request("session").header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(login)))
-        .join().headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+    String cookie = logIn("anna");
     CompletableFuture<HttpResponse<String>> stream = send(request("stream").header("Cookie", cookie));
     waiting.take();
     admit("anna", Level.OWN);
     assertThat(stream.join().body()).doesNotContain("event:");
     assertThat(send(request("stream").header("Cookie", cookie)).join().statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void shouldEndOnlyTheSessionThatLogsOut() throws InterruptedException {
+    String cookie = logIn("reader");
+    String other = logIn("reader");
+    CompletableFuture<HttpResponse<String>> stream = send(request("stream").header("Cookie", cookie));
+    waiting.take();
+    HttpRequest.Builder logout = request("session/end").header("Cookie", cookie).POST(HttpRequest.BodyPublishers.noBody());
+    assertThat(send(logout.copy().header("Origin", "http://localhost:1")).join().statusCode()).isEqualTo(403);
+    HttpResponse<String> answer = send(logout.header("Origin", "http://" + logout.build().uri().getAuthority())).join();
+    assertThat(answer.statusCode()).isEqualTo(204);
+    assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow()).contains("=; ", "Max-Age=0");
+    assertThat(stream.join().body()).doesNotContain("event:");
+    assertThat(send(request("caller").header("Cookie", cookie)).join().statusCode()).isEqualTo(401);
+    assertThat(send(request("caller").header("Cookie", other)).join().statusCode()).isEqualTo(200);
+  }
+
+  /** Returns the cookie of a new session. */
+  private String logIn(String person) {
+    String login = "{\"token\": \"" + tokens.get(person).reveal() + "\"}";
+    return send(request("session").header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(login)))
+        .join().headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
   }
 }

@@ -155,7 +155,13 @@ const Cluster = () => {
     }
   };
   useEffect(() => { if (linkedSecret) { enter(linkedSecret); } }, []);
-  return access === "open" ? html`<${Overview} close=${() => setAccess("closed")} />`
+  /** The next person in this tab must see nothing of the last one. */
+  const close = why => {
+    sessionStorage.removeItem("run");
+    setProblem(why);
+    setAccess("closed");
+  };
+  return access === "open" ? html`<${Overview} close=${close} />`
     : access === "closed" ? html`<${Entrance} problem=${problem} enter=${enter} />` : "";
 };
 
@@ -197,7 +203,10 @@ const Overview = ({ close }) => {
     }, error => setWhyNoResults(reason(error)));
     current.current = { run: chosen, results };
     results.refresh();
-    return results.end;
+    return () => {
+      results.end();
+      data = {};
+    };
   }, [chosen]);
   // A run that has ended sends no event after which its results would be read again.
   useEffect(() => whyNoResults ? repeat(() => current.current.results.refresh()) : undefined, [whyNoResults]);
@@ -211,7 +220,7 @@ const Overview = ({ close }) => {
     } else {
       refresh();
     }
-  }, (text, status) => status === 401 ? close() : setProblem(text)), []);
+  }, (text, status) => status === 401 ? close("") : setProblem(text)), []);
   // No event tells that a node has joined or left.
   useEffect(() => repeat(refresh), []);
   const choose = run => {
@@ -239,7 +248,12 @@ const Overview = ({ close }) => {
     await completion(operation).finally(() => setPending(all => all.filter(each => each !== operation)));
   });
   const drain = node => perform(node.name, "drain", () => ask(`/api/v1/nodes/${encodeURIComponent(node.name)}/drain`, "POST"));
-  return html`<${Problem} text=${problem} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
+  const logOut = () => request("/api/v1/session/end", { method: "POST" })
+    .then(() => close(""), error => setRefusal("You are still logged in: " + reason(error)));
+  return html`${caller.access && html`<div class="bar account">
+      <span class="soft">Logged in ${caller.name ? "as " + caller.name : "with the cluster's token"}</span>
+      <button onClick=${logOut}>Log out</button></div>`}
+    <${Problem} text=${problem} />${problem && html`<${OtherNodes} nodes=${nodes} />`}
     ${refusal && html`<p role="alert" class="problem refusal">${refusal} <button onClick=${() => setRefusal("")}>Close</button></p>`}
     <${Warnings} nodes=${nodes} problems=${problems} />
     <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} pending=${pending} />
