@@ -388,6 +388,21 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldAskForATokenWhenItsOwnIsRemoved() throws IOException, InterruptedException {
+    Path reader = folder.resolve("reader");
+    CommandRun.succeed("access", "reader", "--read", "--token", token, "--save", reader);
+    run("submit", "data", "-n", MANY);
+    try (Browser page = browser().open(address + "/#" + Files.readString(reader).strip(), "Logged in as reader")) {
+      page.click("data");
+      page.await("data.curve.loops > 1");
+      CommandRun.succeed("access", "reader", "--remove", "--token", token);
+      page.awaitText("its token was removed");
+      assertThat(page.count("input[name=token]")).isOne();
+      assertThat(page.count("table")).isZero();
+    }
+  }
+
+  @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
     run("submit", "data", "-n", 1, "--wait");
     try (Browser page = browser().open(address + "/#wrong", "token")) {

@@ -186,13 +186,18 @@ const Overview = ({ close }) => {
   const [pending, setPending] = useState([]);
   const [refusal, setRefusal] = useState("");
   const current = useRef({});
+  const admitted = useRef(false);
   const read = async () => {
     const { runs, last_event } = await ask("/api/v1/runs");
     const { nodes, problems } = await ask("/api/v1/nodes");
     setLists({ runs: runs.reverse(), nodes, problems, caller: await ask("/api/v1/caller") });
+    admitted.current = true;
     return last_event;
   };
-  const refresh = () => read().catch(() => {}); // The stream fails, too, and says why.
+  /** Handles an error. A request that the node refuses for its session leads to the login; `show` gets the reason of any other. */
+  const failure = show => error => error.status !== 401 ? show(reason(error))
+    : close(admitted.current ? "The session has ended, or its token was removed." : "");
+  const refresh = () => read().catch(failure(() => {})); // The stream fails, too, and says why.
   useEffect(() => {
     if (!chosen) {
       return undefined;
@@ -200,7 +205,7 @@ const Overview = ({ close }) => {
     const results = source(`/api/v1/runs/${encodeURIComponent(chosen)}/results`, () => {
       setWhyNoResults("");
       setNumber(number => number + 1);
-    }, error => setWhyNoResults(reason(error)));
+    }, failure(setWhyNoResults));
     current.current = { run: chosen, results };
     results.refresh();
     return () => {
@@ -220,7 +225,7 @@ const Overview = ({ close }) => {
     } else {
       refresh();
     }
-  }, (text, status) => status === 401 ? close("") : setProblem(text)), []);
+  }, () => setProblem(""), failure(setProblem)), []);
   // No event tells that a node has joined or left.
   useEffect(() => repeat(refresh), []);
   const choose = run => {
@@ -239,7 +244,7 @@ const Overview = ({ close }) => {
       return;
     }
     setRefusal("");
-    await action().catch(error => setRefusal(`${subject}: ${reason(error)}`));
+    await action().catch(failure(text => setRefusal(`${subject}: ${text}`)));
     refresh();
   };
   const command = (run, name) => perform(run.directory, name, async () => {
@@ -249,7 +254,7 @@ const Overview = ({ close }) => {
   });
   const drain = node => perform(node.name, "drain", () => ask(`/api/v1/nodes/${encodeURIComponent(node.name)}/drain`, "POST"));
   const logOut = () => request("/api/v1/session/end", { method: "POST" })
-    .then(() => close(""), error => setRefusal("You are still logged in: " + reason(error)));
+    .then(() => close(""), failure(text => setRefusal("You are still logged in: " + text)));
   return html`${caller.access && html`<div class="bar account">
       <span class="soft">Logged in ${caller.name ? "as " + caller.name : "with the cluster's token"}</span>
       <button onClick=${logOut}>Log out</button></div>`}

@@ -72,7 +72,7 @@ const readEvents = async (answer, alive, receive) => {
  * later one. After a cut, the stream goes on after the last event that was received. A hidden tab has no connection, because browsers open
  * only six to a host; it goes on when it is shown again. Returns a function that ends it.
  */
-const follow = (path, begin, receive, report) => {
+const follow = (path, begin, receive, connected, failed) => {
   let last;
   let ended = false;
   let connection = new AbortController();
@@ -91,13 +91,15 @@ const follow = (path, begin, receive, report) => {
         last ??= await begin();
         alive();
         const answer = await request(path, { signal: connection.signal }, { "Last-Event-ID": last });
-        report("");
+        connected();
         await readEvents(answer, alive, (id, event) => {
           last = id;
           receive(event);
         });
       } catch (error) {
-        report(ended || document.hidden ? "" : reason(error), error.status);
+        if (!ended && !document.hidden) {
+          failed(error);
+        }
       }
       clearTimeout(silence);
       await new Promise(resolve => setTimeout(resolve, RETRY_MS));
@@ -189,15 +191,16 @@ const Directory = () => {
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
   useEffect(() => {
+    const failed = error => setProblem(reason(error));
     const results = source("data.json", () => {
       document.title = data.name;
       setProblem("");
       setNumber(number => number + 1);
-    }, error => setProblem(reason(error)));
+    }, failed);
     return follow("stream", async () => {
       await results.load();
       return data.curve?.loops ?? 0;
-    }, results.receive, setProblem);
+    }, results.receive, () => setProblem(""), failed);
   }, []);
   return html`<${Problem} text=${problem} /><${Results} problem=${problem} />`;
 };
