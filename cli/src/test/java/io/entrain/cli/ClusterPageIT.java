@@ -201,7 +201,7 @@ class ClusterPageIT {
   }
 
   @Test
-  void shouldShowWhyARunRecoversFromAKilledNode() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+  void shouldListAKilledNodeAndSayWhyItsRunRecovers() throws IOException, InterruptedException, ExecutionException, TimeoutException {
     String cluster = facts().membership().address();
     try (ChildJvm other =
         new ChildJvm(
@@ -216,6 +216,8 @@ class ClusterPageIT {
       other.close();
       page.await("[...document.querySelectorAll('#events tr')].some(row => /recovering\\s+node lost\\s.*n2/.test(row.innerText))");
       page.awaitText("running");
+      page.await("/lost\\s+no answer since [-0-9]{10} [:0-9]{8} UTC/.test(" + row("n2") + ")");
+      assertThat(CommandRun.of("nodes", "--address", address, "--token", token).out()).contains("n2 is lost: no answer since 2");
       assertThat(page.problems()).isEmpty();
     }
   }

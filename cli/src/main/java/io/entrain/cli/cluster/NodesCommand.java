@@ -44,6 +44,10 @@ public final class NodesCommand extends ClientCommand {
           node.path("run").asText());
     }
     table.lines().forEach(out()::println);
+    for (JsonNode node : answer.path("missing")) {
+      String since = RunText.second(node.path("since"));
+      out().println(node.path("name").asText() + " is " + node.path("status").asText() + ": no answer since " + since);
+    }
     answer.path("problems").forEach(problem -> out().println(problem.asText()));
   }
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import io.entrain.cluster.protocol.ControlProtocol;
+import io.entrain.cluster.protocol.MissingNode;
 import io.entrain.cluster.protocol.NodeView;
 import io.entrain.cluster.protocol.Requester;
 import io.entrain.cluster.protocol.RunEvent;
@@ -54,7 +55,7 @@ final class RunHandlers {
 
   record EventList(List<RunEvent> events) {}
 
-  record NodeList(List<NodeView> nodes, List<String> problems) {}
+  record NodeList(List<NodeView> nodes, List<MissingNode> missing, List<String> problems) {}
 
   record Draining(String node, String status) {}
 
@@ -150,7 +151,7 @@ final class RunHandlers {
 
   CompletionStage<HttpResponse> nodes() {
     return scheduler.ask(ControlProtocol.Nodes.class, ControlProtocol.ListNodes::new)
-        .thenApply(reply -> ApiJson.response(200, new NodeList(reply.nodes(), reply.problems())));
+        .thenApply(reply -> ApiJson.response(200, new NodeList(reply.nodes(), reply.missing(), reply.problems())));
   }
 
   CompletionStage<HttpResponse> drain(ApiRequest request, String node) {

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Member;
 import io.entrain.cluster.job.NodeJobs;
+import io.entrain.cluster.placement.MissingNodes;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.protocol.NodeFacts;
@@ -42,11 +43,11 @@ record NodeComponents(
     CompletableFuture<NodeFacts> started,
     CompletableFuture<Void> stopped) {
   /** Settings for the scheduler of runs on this node, which is {@code self} in the cluster. */
-  SchedulerSettings scheduling(Member self, DownedNodes downed) {
+  SchedulerSettings scheduling(Member self, MissingNodes missing) {
     NodeSettings.Runs runs = settings.runs();
     return new SchedulerSettings(
         runs.root(), runs.queue(), MemberName.of(self), runs.retries(), runs.placement(), runs.ended(), runs.notification(),
-        settings.simulation().plugins(), downed::contains);
+        settings.simulation().plugins(), missing);
   }
 
   /** Describes the node, which is {@code self} in the cluster and whose API server listens on {@code api}. */

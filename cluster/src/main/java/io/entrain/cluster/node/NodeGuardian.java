@@ -13,8 +13,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.cluster.ClusterEvent.CurrentClusterState;
+import akka.cluster.ClusterEvent.MemberEvent;
 import akka.cluster.ClusterEvent.MemberJoined;
 import akka.cluster.ClusterEvent.MemberRemoved;
+import akka.cluster.ClusterEvent.MemberUp;
+import akka.cluster.ClusterEvent.ReachabilityEvent;
+import akka.cluster.ClusterEvent.UnreachableMember;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
@@ -27,6 +31,7 @@ import akka.cluster.typed.SingletonActor;
 import akka.cluster.typed.Subscribe;
 import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.host.NodeManager;
+import io.entrain.cluster.placement.MissingNodes;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.MemberName;
 import io.entrain.cluster.protocol.NodeFacts;
@@ -36,6 +41,7 @@ import io.entrain.cluster.queue.SchedulerSingleton;
 import io.entrain.config.ConfigException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +59,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
   private final NodeComponents components;
   private final ActorRef<ControlProtocol.Request> scheduler;
   private final ActorRef<CurrentClusterState> states;
-  private final DownedNodes downed = new DownedNodes();
+  private final MissingNodes missing = new MissingNodes();
   private @Nullable ActorRef<ShardProtocol.Order> manager;
   private @Nullable NodeFacts facts;
   private Duration joiningFor = Duration.ZERO;
@@ -68,8 +74,9 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     states = context.messageAdapter(CurrentClusterState.class, MembersReceived::new);
     Cluster cluster = Cluster.get(context.getSystem());
     cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(SelfUp.class, _ -> CheckMembers.CHECK_MEMBERS), SelfUp.class));
-    cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(MemberJoined.class, MemberAdded::new), MemberJoined.class));
-    cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(MemberRemoved.class, MemberGone::new), MemberRemoved.class));
+    cluster.subscriptions().tell(Subscribe.create(context.messageAdapter(MemberEvent.class, MemberChanged::new), MemberEvent.class));
+    cluster.subscriptions()
+        .tell(Subscribe.create(context.messageAdapter(ReachabilityEvent.class, ReachabilityChanged::new), ReachabilityEvent.class));
     if (components.settings().membership().join().isEmpty()) {
       cluster.manager().tell(Join.create(cluster.selfMember().address()));
     } else {
@@ -79,7 +86,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     ActorRef<WireMessage> singleton =
         ClusterSingleton.get(context.getSystem())
             .init(
-                SingletonActor.of(SchedulerSingleton.create(components.scheduling(cluster.selfMember(), downed)), "scheduler")
+                SingletonActor.of(SchedulerSingleton.create(components.scheduling(cluster.selfMember(), missing)), "scheduler")
                     .withStopMessage(ControlProtocol.HandOver.HAND_OVER)
                     .withSettings(ClusterSingletonSettings.create(context.getSystem()).withRole(NodeFacts.CONTROLLER)));
     scheduler = context.spawn(SchedulerProxy.create(singleton), "scheduler-proxy");
@@ -102,9 +109,9 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     LEAVE
   }
 
-  private record MemberAdded(MemberJoined event) implements Command {}
+  private record MemberChanged(MemberEvent event) implements Command {}
 
-  private record MemberGone(MemberRemoved event) implements Command {}
+  private record ReachabilityChanged(ReachabilityEvent event) implements Command {}
 
   private enum CheckMembers implements Command {
     CHECK_MEMBERS
@@ -134,12 +141,9 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
   private Behavior<Command> onCommand(Command command) {
     switch (command) {
-      case MemberAdded(MemberJoined event) -> {
-        if (event.member().equals(self())) {
-          getContext().getSelf().tell(CheckMembers.CHECK_MEMBERS); // before it is up, so that it can be refused in time
-        }
-      }
-      case MemberGone(MemberRemoved event) -> downed.on(event);
+      case MemberChanged(MemberEvent event) -> onMemberChanged(event);
+      case ReachabilityChanged(UnreachableMember event) -> missing.unreachable(MemberName.of(event.member()), Instant.now());
+      case ReachabilityChanged(ReachabilityEvent event) -> missing.returned(MemberName.of(event.member()));
       case CheckMembers _ -> Cluster.get(getContext().getSystem()).subscriptions().tell(GetCurrentState.apply(states));
       case MembersReceived(CurrentClusterState state) -> onMembers(state);
       case ServerOpened(InetSocketAddress address) -> {
@@ -158,6 +162,18 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       }
     }
     return this;
+  }
+
+  private void onMemberChanged(MemberEvent event) {
+    String name = MemberName.of(event.member());
+    switch (event) {
+      // It is checked before it is up, so that it can be refused in time.
+      case MemberJoined _ when event.member().equals(self()) -> getContext().getSelf().tell(CheckMembers.CHECK_MEMBERS);
+      case MemberUp _ -> missing.returned(name);
+      case MemberRemoved removed when removed.previousStatus().equals(MemberStatus.down()) -> missing.lost(name, Instant.now());
+      case MemberRemoved _ -> missing.left(name);
+      default -> {}
+    }
   }
 
   /**

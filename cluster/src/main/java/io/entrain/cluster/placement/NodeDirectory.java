@@ -15,6 +15,7 @@ import io.entrain.cluster.delivery.ReliableDelivery;
 import io.entrain.cluster.host.NodeManager;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.Failure;
+import io.entrain.cluster.protocol.MissingNode;
 import io.entrain.cluster.protocol.NodeFacts;
 import io.entrain.cluster.protocol.NodeShare;
 import io.entrain.cluster.protocol.ShardProtocol;
@@ -24,6 +25,7 @@ import io.entrain.files.DataFileException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   private final ActorRef<ShardProtocol.Described> descriptions;
   private final ActorRef<ShardProtocol.Probed> readings;
   private final NodeAllocation allocation;
+  private final MissingNodes missing;
   private final ActorRef<Schedule> scheduler;
   /** Who receives the answers for a run, by its id. */
   private final Map<String, ActorRef<NodeProtocol.Answer>> requesters = new HashMap<>();
@@ -51,9 +54,11 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   private boolean hasNews;
   private List<String> reportedProblems = List.of();
 
-  private NodeDirectory(ActorContext<Command> context, PlacementSettings settings, Path root, ActorRef<Schedule> scheduler) {
+  private NodeDirectory(
+      ActorContext<Command> context, PlacementSettings settings, Path root, MissingNodes missing, ActorRef<Schedule> scheduler) {
     super(context);
     context.setLoggerName(NodeDirectory.class);
+    this.missing = missing;
     this.scheduler = scheduler;
     cluster = Cluster.get(context.getSystem());
     String self = NodeFacts.text(cluster.selfMember().address());
@@ -113,10 +118,10 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   }
 
   /** Creates the directory. {@code root}: directory that contains all runs; {@code scheduler}: gets the schedule whenever it changes. */
-  public static Behavior<Command> create(PlacementSettings settings, Path root, ActorRef<Schedule> scheduler) {
+  public static Behavior<Command> create(PlacementSettings settings, Path root, MissingNodes missing, ActorRef<Schedule> scheduler) {
     return Behaviors.withTimers(timers -> {
       timers.startTimerWithFixedDelay(Tick.PERIODIC, TICK);
-      return Behaviors.setup(context -> new NodeDirectory(context, settings, root, scheduler));
+      return Behaviors.setup(context -> new NodeDirectory(context, settings, root, missing, scheduler));
     });
   }
 
@@ -134,7 +139,7 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
       case ListNodes(Map<String, List<NodeShare>> shares, ActorRef<ControlProtocol.Reply> replyTo) ->
-          reply(replyTo, new ControlProtocol.Nodes(new NodeViews(cluster, allocation, shares).all(), problems()));
+          reply(replyTo, new ControlProtocol.Nodes(new NodeViews(cluster, allocation, shares).all(), missing(), problems()));
       case Drain drain when !allocation.nodes().isKnown(drain.node()) ->
           reply(drain.replyTo(), new ControlProtocol.Refused(ControlProtocol.Reason.NOT_FOUND, unknown(drain.node())));
       // A small network completes hundreds of loops in a second.
@@ -229,6 +234,10 @@ public final class NodeDirectory extends AbstractOnMessageBehavior<NodeDirectory
   private List<String> refusals() {
     RefusedNodes refusals = RefusedNodes.by(getContext().getSystem().settings().config().getString(RefusedNodes.MEMBER));
     return refusals.messages(System.nanoTime(), allocation.nodes().addresses());
+  }
+
+  private List<MissingNode> missing() {
+    return missing.list(Instant.now()).stream().filter(node -> !allocation.nodes().isKnown(node.name())).toList();
   }
 
   private List<String> problems() {

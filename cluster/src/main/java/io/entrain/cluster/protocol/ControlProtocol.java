@@ -105,9 +105,10 @@ public final class ControlProtocol {
   /**
    * All nodes that the cluster knows.
    *
+   * @param missing nodes that do not answer, and are not among {@code nodes}
    * @param problems why nodes are left out or were refused, with their names, as messages for the user
    */
-  public record Nodes(List<NodeView> nodes, List<String> problems) implements Reply {}
+  public record Nodes(List<NodeView> nodes, List<MissingNode> missing, List<String> problems) implements Reply {}
 
   /** {@code runs}: the number that were forgotten. The files lie in {@code trash} below the root, until the receiver deletes them. */
   public record Removed(int runs, String trash) implements Reply {}

@@ -360,7 +360,8 @@ final class RunQueue {
   Behavior<TrainingSupervisor.Command> supervisor(RunEntry entry, ActorRef<NodeProtocol.FromRun> nodes, Consumer<TrainingEvent> observer) {
     String id = entry.id().value();
     Path directory = directory(entry);
-    RunSetup.RunOpener opener = warnings -> new SubmittedRun(directory, entry, settings.node(), settings.downed(), warnings);
+    RunSetup.RunOpener opener =
+        warnings -> new SubmittedRun(directory, entry, settings.node(), settings.missing()::wasDowned, warnings);
     Job job = entry.request().options().job();
     if (job != null) {
       JobSupervisor.Setup setup =
@@ -383,7 +384,7 @@ final class RunQueue {
    */
   RunRecord change(RunEntry entry, RunCommand command, String why) {
     registry.requirePossible(entry, command);
-    try (SubmittedRun run = new SubmittedRun(directory(entry), entry, settings.node(), settings.downed(), LOG::warn)) {
+    try (SubmittedRun run = new SubmittedRun(directory(entry), entry, settings.node(), settings.missing()::wasDowned, LOG::warn)) {
       run.beginEpoch();
       run.change(command, why);
       registry.recordChange(run.record());

@@ -70,7 +70,8 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     context.setLoggerName(RunScheduler.class);
     directory =
         context.spawn(
-            NodeDirectory.create(settings.placement(), settings.root(), context.messageAdapter(Schedule.class, Scheduled::new)),
+            NodeDirectory.create(
+                settings.placement(), settings.root(), settings.missing(), context.messageAdapter(Schedule.class, Scheduled::new)),
             "directory",
             DispatcherSelector.fromConfig(NodeManager.FILE_DISPATCHER));
     context.watch(directory);

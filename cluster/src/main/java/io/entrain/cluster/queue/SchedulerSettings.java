@@ -1,10 +1,10 @@
 package io.entrain.cluster.queue;
 
+import io.entrain.cluster.placement.MissingNodes;
 import io.entrain.cluster.placement.PlacementSettings;
 import io.entrain.cluster.run.RetryPolicy;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Settings of the scheduler.
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * @param endedRuns number of ended runs that are kept in the index
  * @param notification command for the shell that is run when a run ends or waits; empty: none
  * @param plugins folder with the source files of plugins that may be compiled; empty: none
- * @param downed whether the cluster has removed the node with a name because it could not be reached
+ * @param missing the nodes that do not answer
  */
 public record SchedulerSettings(
     Path root,
@@ -27,4 +27,4 @@ public record SchedulerSettings(
     int endedRuns,
     String notification,
     Optional<Path> plugins,
-    Predicate<String> downed) {}
+    MissingNodes missing) {}

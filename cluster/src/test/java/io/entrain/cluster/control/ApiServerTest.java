@@ -129,7 +129,7 @@ class ApiServerTest {
           new ControlProtocol.Refused(ControlProtocol.Reason.CONFLICT, "not now");
       case ControlProtocol.Operate operate ->
           new ControlProtocol.OperationIs(new OperationView("o1", operate.kind(), operate.run(), Operation.State.PENDING, "", NOON, null));
-      case ControlProtocol.ListNodes _ -> new ControlProtocol.Nodes(List.of(), List.of());
+      case ControlProtocol.ListNodes _ -> new ControlProtocol.Nodes(List.of(), List.of(), List.of());
       case ControlProtocol.GetEvents events -> new ControlProtocol.Events(events.after() < 7 ? List.of(EVENT) : List.of());
       default -> new ControlProtocol.Refused(ControlProtocol.Reason.UNAVAILABLE, "later");
     };

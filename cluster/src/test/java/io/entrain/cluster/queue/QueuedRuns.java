@@ -1,5 +1,6 @@
 package io.entrain.cluster.queue;
 
+import io.entrain.cluster.placement.MissingNodes;
 import io.entrain.cluster.placement.PlacementSettings;
 import io.entrain.cluster.run.RetryPolicy;
 import io.entrain.cluster.run.RunOptions;
@@ -24,7 +25,8 @@ final class QueuedRuns {
 
   static RunQueue queue(Path root) {
     PlacementSettings placement = new PlacementSettings(1, Duration.ofSeconds(1), Duration.ofSeconds(1), 0, true);
-    return new RunQueue(new SchedulerSettings(root, root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), _ -> false));
+    return new RunQueue(
+        new SchedulerSettings(root, root, "here", RetryPolicy.DEFAULT, placement, 10, "", Optional.empty(), new MissingNodes()));
   }
 
   /** The run that gets nodes first. */

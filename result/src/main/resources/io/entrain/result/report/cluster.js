@@ -94,17 +94,20 @@ const OtherNodes = ({ nodes }) => {
     html`<a href=${node.api}>${node.name}</a> `)}</p>`;
 };
 
-const Nodes = ({ nodes, runs, caller, drain }) => {
+const Nodes = ({ nodes, missing, runs, caller, drain }) => {
   const gpus = nodes.some(node => node.used_gpus);
-  return html`<h2>Nodes</h2>
-  <${Table} columns=${[{ name: "node", plain: true }, { name: "status" }, { name: "threads", number: true },
-    ...(gpus ? [{ name: "GPUs", number: true }] : []), { name: "run" }, { name: "neurons" }, { name: "the others wait for it", number: true },
-    { name: "", plain: true }]}
-    rows=${nodes.map(node => [node.name + (node.supervises ? " (leads)" : ""), node.status, node.threads,
-      ...(gpus ? [node.used_gpus ?? 0] : []), runs.find(run => run.id === node.run)?.directory ?? "",
-      node.shards.join(", ").replaceAll("-", " to "), percent(node.waited_for),
-      caller.access === "command" && node.status === "up" && nodes.length > 1
-        && html`<button class="action" onClick=${() => drain(node)}>drain</button>`])} />`;
+  const columns = [{ name: "node", plain: true }, { name: "status" }, { name: "threads", number: true },
+    ...(gpus ? [{ name: "GPUs", number: true }] : []), { name: "run" }, { name: "neurons" },
+    { name: "the others wait for it", number: true }, { name: "", plain: true }];
+  const missingRows = missing.map(node => [node.name,
+    html`<b class="verdict doubted">${node.status}</b>${detail(`no answer since ${moment(node.since)} UTC`)}`,
+    ...columns.slice(2).map(() => null)]);
+  const rows = nodes.map(node => [node.name + (node.supervises ? " (leads)" : ""), node.status, node.threads,
+    ...(gpus ? [node.used_gpus ?? 0] : []), runs.find(run => run.id === node.run)?.directory ?? null,
+    node.shards.join(", ").replaceAll("-", " to ") || null, percent(node.waited_for),
+    caller.access === "command" && node.status === "up" && nodes.length > 1
+      && html`<button class="action" onClick=${() => drain(node)}>drain</button>`]);
+  return html`<h2>Nodes</h2><${Table} columns=${columns} rows=${[...missingRows, ...rows]} />`;
 };
 
 /** The last warnings and errors of all nodes, also of lost ones. They are read while they are shown. */
@@ -178,7 +181,7 @@ const completion = async operation => {
 };
 
 const Overview = ({ close }) => {
-  const [{ runs, nodes, problems, caller }, setLists] = useState({ runs: [], nodes: [], problems: [], caller: {} });
+  const [{ runs, nodes, missing, problems, caller }, setLists] = useState({ runs: [], nodes: [], missing: [], problems: [], caller: {} });
   const [chosen, setChosen] = useState(linkedRun ?? sessionStorage.getItem("run"));
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
@@ -189,8 +192,8 @@ const Overview = ({ close }) => {
   const admitted = useRef(false);
   const read = async () => {
     const { runs, last_event } = await ask("/api/v1/runs");
-    const { nodes, problems } = await ask("/api/v1/nodes");
-    setLists({ runs: runs.reverse(), nodes, problems, caller: await ask("/api/v1/caller") });
+    const { nodes, missing, problems } = await ask("/api/v1/nodes");
+    setLists({ runs: runs.reverse(), nodes, missing, problems, caller: await ask("/api/v1/caller") });
     admitted.current = true;
     return last_event;
   };
@@ -262,7 +265,7 @@ const Overview = ({ close }) => {
     ${refusal && html`<p role="alert" class="problem refusal">${refusal} <button onClick=${() => setRefusal("")}>Close</button></p>`}
     <${Warnings} nodes=${nodes} problems=${problems} />
     <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} pending=${pending} />
-    <${Nodes} nodes=${nodes} runs=${runs} caller=${caller} drain=${drain} />
+    <${Nodes} nodes=${nodes} missing=${missing} runs=${runs} caller=${caller} drain=${drain} />
     ${caller.access === "command" && html`<${Logs} />`}
     ${whyNoResults !== problem && html`<${Problem} text=${whyNoResults && "The results cannot be read: " + whyNoResults} />`}
     ${chosen && html`<${Results} key=${chosen} problem=${problem || whyNoResults} />`}`;

@@ -1,0 +1,58 @@
+package io.entrain.cluster.placement;
+
+import io.entrain.cluster.protocol.MissingNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The nodes that cannot be reached, or were removed from the cluster for this reason, by name. Each node keeps this list, so that it knows
+ * about the leading node when it takes its place. Thread-safe.
+ */
+public final class MissingNodes {
+  /** A node may never return, because its successor has another name. */
+  private static final Duration SHOWN = Duration.ofDays(7);
+
+  private final Map<String, MissingNode> missing = new TreeMap<>();
+  private final Set<String> downed = new HashSet<>();
+
+  /** Records that a member has stopped answering. */
+  public synchronized void unreachable(String name, Instant now) {
+    missing.put(name, new MissingNode(name, MissingNode.UNREACHABLE, now));
+  }
+
+  /** Records that a node answers again, or has joined again. */
+  public synchronized void returned(String name) {
+    missing.remove(name);
+  }
+
+  /** Records that a member was removed without having left. */
+  public synchronized void lost(String name, Instant now) {
+    MissingNode before = missing.get(name);
+    missing.put(name, new MissingNode(name, MissingNode.LOST, before == null ? now : before.since()));
+    downed.add(name);
+  }
+
+  /** Records that a member has left in order. */
+  public synchronized void left(String name) {
+    missing.remove(name);
+    downed.remove(name);
+  }
+
+  /**
+   * Whether the last membership of a node has ended because it could not be reached. It may have lived long enough to close its files, so
+   * these do not show that it was lost.
+   */
+  public synchronized boolean wasDowned(String name) {
+    return downed.contains(name);
+  }
+
+  /** The nodes that are missing now, in the order of their names. */
+  synchronized List<MissingNode> list(Instant now) {
+    return missing.values().stream().filter(node -> node.since().plus(SHOWN).isAfter(now)).toList();
+  }
+}
