@@ -10,6 +10,8 @@ import java.util.Map;
 
 /** Shows the steps and the result of {@code embed}. */
 final class EmbedOutput extends TrainOutput {
+  private static final String LOG = "embed.log";
+
   private final Path directory;
 
   /** {@code command}: what the user has typed, which also continues an interrupted embedding. */
@@ -30,6 +32,7 @@ final class EmbedOutput extends TrainOutput {
 
   void printAll(EmbedJob.Result result) {
     EmbedJob.Evaluation evaluation = result.evaluation();
+    screen.logTo(directory.resolve(LOG));
     if (evaluation != null) {
       show(evaluation.text(), directory, Map.of("Files", directory));
       screen.result(json(evaluation, result.warnings()));
