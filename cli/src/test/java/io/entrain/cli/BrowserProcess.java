@@ -135,8 +135,6 @@ abstract sealed class BrowserProcess implements AutoCloseable {
       ProcessBuilder command = new ProcessBuilder(
           program, "--headless", "--no-remote", "--profile", profile.toString(), "--remote-debugging-port", "0", "about:blank");
       command.environment().put("HOME", profile.toString()); // It also writes outside its profile.
-      // Otherwise it asks for /favicon.ico by itself, and logs that the policy of the page forbids this.
-      Files.writeString(profile.resolve("user.js"), "user_pref('browser.chrome.guess_favicon', false);\n");
       super(command, profile);
       Path server = profile.resolve("WebDriverBiDiServer.json");
       Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(server) && Files.readString(server).contains("}"));

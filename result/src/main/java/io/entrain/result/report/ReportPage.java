@@ -101,6 +101,7 @@ public final class ReportPage {
         <meta name="viewport" content="width=device-width, initial-scale=1">
         <meta name="color-scheme" content="light dark">
         <meta http-equiv="Content-Security-Policy" content="%s">
+        <link rel="icon" href="data:,">
         <title>%s</title>
         <style>%s</style>
         <main id="page"><noscript>This page needs JavaScript.</noscript></main>
