@@ -55,6 +55,12 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** Inputs that differ between trials, each as for {@code entrain convert --signals}. */
+  public ConvertOptions signals(String... sources) {
+    request.signals = List.of(sources);
+    return this;
+  }
+
   /** The column of the trials with the event that is time 0. */
   public ConvertOptions align(String event) {
     request.align = event;

@@ -42,7 +42,7 @@ public final class RecordingNotes {
   public static List<String> of(ConvertedRecording converted, Path file, Function<SpikeTrains, Optional<String>> whyNoCouplings) {
     List<String> notes = new ArrayList<>();
     Session session = ConvertedRecording.session(file).orElseThrow();
-    if (converted.activity().isPresent()) {
+    if (converted.activity().isPresent() && converted.signals().isEmpty()) { // with signals, a fit learns single trials
       List<SessionTrials> sessions = SessionTrials.of(file, session);
       whyNoCouplings.apply(sessions.getFirst().read())
           .ifPresent(reason -> notes.add("a network can learn mean responses of this recording, but not predict perturbations: " + reason));

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
  * @param activity what was recorded in each trial that was used; empty if it is too much to be stored
  * @param stimulations which neurons were stimulated in the last tasks; empty if none was
  * @param provenance files and settings that the rates were computed from, as JSON
+ * @param signals those of the trials that were used; empty if none were named
  */
 public record ConvertedRecording(
     AttributeTable neurons,
@@ -40,7 +41,8 @@ public record ConvertedRecording(
     List<Fold> folds,
     Optional<? extends RecordedActivity> activity,
     List<Stimulation> stimulations,
-    String provenance) {
+    String provenance,
+    Optional<TrialSignals> signals) {
   /** Attribute of the root that names the dataset with the targets. */
   static final String TARGETS = "targets";
 
@@ -65,6 +67,18 @@ public record ConvertedRecording(
     rates = List.copyOf(rates);
     folds = List.copyOf(folds);
     stimulations = List.copyOf(stimulations);
+  }
+
+  /** A recording without signals. */
+  public ConvertedRecording(
+      AttributeTable neurons, AttributeTable trials, List<String> tasks, Timing timing, List<float[]> rates, List<Fold> folds,
+      Optional<? extends RecordedActivity> activity, List<Stimulation> stimulations, String provenance) {
+    this(neurons, trials, tasks, timing, rates, folds, activity, stimulations, provenance, Optional.empty());
+  }
+
+  /** What is known of the recording besides its activity. */
+  public Session description() {
+    return new Session(neurons, trials, tasks, timing, stimulations, provenance);
   }
 
   /**
@@ -132,6 +146,7 @@ public record ConvertedRecording(
     AttributeDatasets.add(writer, TRIALS, trials);
     activity.ifPresent(recorded -> recorded.addTo(writer, timing.rows(), SessionPart.whole(neurons.rows(), 0, tasks.size())));
     Stimulation.add(writer, stimulations, neurons.rows());
+    signals.ifPresent(recorded -> recorded.addTo(writer));
     writer.text("provenance", provenance);
     writer.write(file);
   }

@@ -83,6 +83,13 @@ public final class ConvertRequest extends Request {
           + "intensity (such as 0.5 mW). Networks learn what this did to the others.")
   public @Nullable Path stimulations;
 
+  @Option(
+      names = "--signals",
+      paramLabel = "[NAME=]SRC",
+      description = "An input that differs between trials, such as a movement or clicks, which 'entrain fit' learns: a column of the "
+          + "trials with times, an array of the recording, FILE, or FILE:ARRAY. Repeat it for each signal.")
+  public List<String> signals = List.of();
+
   @Section("Folds")
   @Option(
       names = "--folds",
@@ -160,6 +167,8 @@ public final class ConvertRequest extends Request {
       throw new ConfigException("`blocks`: needs several sources; for the blocks in one table, name only the unit with `unit_id`");
     } else if (simultaneous && sessions != null) {
       throw new ConfigException("`simultaneous`: cannot be combined with `sessions`; in that table, give such sources the same session");
+    } else if (!signals.isEmpty() && (stimulations != null || blocks)) {
+      throw new ConfigException("`signals`: cannot be combined with `stimulations` or `blocks`");
     } else if (!(bin > 0)) {
       throw new ConfigException("`bin`: must be above 0");
     }

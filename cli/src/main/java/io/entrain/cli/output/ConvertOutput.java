@@ -84,6 +84,10 @@ public final class ConvertOutput extends JobConsole {
     table.lines().forEach(screen::line);
     Timing timing = result.timing();
     Stimulation.describe(result.stimulations(), timing.startS()).stream().map(SafeText::printable).forEach(screen::line);
+    result.signals().stream().flatMap(signals -> signals.layout().signals().stream()).map(
+        signal -> "signal %s: %s %s"
+            .formatted(signal.name(), signal.events() ? "events of the kinds" : "a time series of", String.join(", ", signal.channels())))
+        .map(SafeText::printable).forEach(screen::line);
     double endS = timing.startS() + timing.rows() * timing.binWidthS();
     screen.line(
         timing.rows() + " rows of " + rounded(1000 * timing.binWidthS()) + " ms, from " + rounded(timing.startS()) + " s to "

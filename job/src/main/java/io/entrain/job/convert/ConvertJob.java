@@ -16,21 +16,26 @@ import io.entrain.recordings.conversion.ConversionSettings;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import io.entrain.recordings.conversion.FoldRule;
 import io.entrain.recordings.conversion.Readings;
+import io.entrain.recordings.conversion.RecordingIdentity;
 import io.entrain.recordings.conversion.RecordingSource;
 import io.entrain.recordings.conversion.SessionPool;
 import io.entrain.recordings.conversion.StimulatedTrials;
 import io.entrain.recordings.session.Note;
 import io.entrain.recordings.session.format.RecordingFormat;
+import io.entrain.recordings.signal.SignalReader;
+import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.ConvertRequest;
 import io.entrain.request.OptionConverters.Seconds;
 import io.entrain.result.provenance.Release;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
@@ -76,6 +81,7 @@ public final class ConvertJob {
         Optional.ofNullable(request.keepUnits), Optional.ofNullable(request.keepTrials), request.by,
         new FoldRule(request.folds, request.contiguous, request.foldColumn), stimulations,
         hints.silence());
+    List<SignalSource> signals = request.signals.stream().map(SignalSource::parse).toList();
     StudyReader study = new StudyReader(request, hints, settings);
     study.notes().stream().map(ConvertJob::warning).forEach(warnings);
     List<SessionSource> sessions = study.sessions();
@@ -89,15 +95,25 @@ public final class ConvertJob {
       RecordingSource recording = study.read(sessions.getFirst(), progress);
       format = recording.format();
       if (!recording.hasSessions()) {
-        return use.apply(new Converted(format, recording.convert(Release.signature(), settings, progress), recording.notes()));
+        Conversion conversion = withSignals(recording.convert(Release.signature(), settings, progress), signals, sessions);
+        return use.apply(new Converted(format, conversion, recording.notes()));
       }
       inputs = List.of(new SessionPool.Input("", () -> recording));
     }
     Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
     try (SpillFile spill = new SpillFile(beside)) {
       SessionPool pool = new SessionPool(Release.signature(), settings, request.imputeConditions, spill, progress);
-      return use.apply(new Converted(format, pool.convert(inputs), List.of()));
+      return use.apply(new Converted(format, withSignals(pool.convert(inputs), signals, sessions), List.of()));
     }
+  }
+
+  private static Conversion withSignals(Conversion conversion, List<SignalSource> signals, List<SessionSource> sessions) {
+    if (signals.isEmpty()) {
+      return conversion;
+    }
+    Map<String, Path> files =
+        sessions.stream().collect(Collectors.toMap(each -> sessions.size() > 1 ? each.name() : "", each -> each.files().getFirst().path()));
+    return RecordingIdentity.with(SignalReader.ofRecording(signals, conversion.result().description(), files), conversion);
   }
 
   private static Result write(ConvertRequest request, Converted converted, Reporter reporter) {

@@ -5,6 +5,7 @@ import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.conversion.RecordingIdentity;
 import io.entrain.recordings.session.format.RecordingFormat;
 import io.entrain.recordings.session.format.SourceFile;
+import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.ConvertRequest;
 import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files or folders that a conversion reads. */
@@ -41,7 +43,8 @@ record ConvertSources(ConvertRequest request) {
       }
     });
     if (target != null) {
-      OutputCheck.PLAIN.reading(datasets.keySet()).advising("name a new file as the last argument, such as study.h5")
+      OutputCheck.PLAIN.reading(Stream.concat(datasets.keySet().stream(), SignalSource.files(request.signals).stream()).toList())
+          .advising("name a new file as the last argument, such as study.h5")
           .require(target, ResultFiles.RECORDING);
     }
     for (SourceFile file : files) {

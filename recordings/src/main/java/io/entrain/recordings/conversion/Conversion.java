@@ -3,7 +3,6 @@ package io.entrain.recordings.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording;
-import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.session.Note;
 import java.util.List;
@@ -30,8 +29,7 @@ public record Conversion(
 
   /** The sessions that are pooled; none if the recording is a single one. */
   public List<SessionPart> sessions() {
-    Session whole = new Session(result.neurons(), result.trials(), result.tasks(), result.timing(), result.provenance());
-    return SessionPart.of(whole).stream().filter(part -> !part.name().isEmpty()).toList();
+    return SessionPart.of(result.description()).stream().filter(part -> !part.name().isEmpty()).toList();
   }
 
   /** The identifier of a row of {@link #units}, for messages. */

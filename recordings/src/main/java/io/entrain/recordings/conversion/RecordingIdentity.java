@@ -12,6 +12,7 @@ import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.recordings.session.Note;
 import io.entrain.recordings.session.Trials;
 import java.nio.file.Path;
@@ -59,6 +60,20 @@ public final class RecordingIdentity {
     return new Conversion(
         identified, conversion.units(), conversion.unitChoice(), conversion.trialChoice(),
         Stream.concat(notes.stream(), conversion.notes().stream()).toList(), conversion.activityChecksum());
+  }
+
+  /** Adds signals to a complete conversion. They count as one of its tables. */
+  public static Conversion with(TrialSignals signals, Conversion conversion) {
+    ConvertedRecording result = conversion.result();
+    ObjectNode provenance = (ObjectNode) result.description().provenanceTree();
+    signals.layout().signals().forEach(signal -> provenance.withArrayProperty(TrialSignals.NAMES).add(signal.name()));
+    provenance.put(
+        TABLES, Sha256.fingerprint(provenance.path(TABLES).asText() + signals.layout().signals() + Sha256.fingerprint(signals.values())));
+    ConvertedRecording complete = new ConvertedRecording(
+        result.neurons(), result.trials(), result.tasks(), result.timing(), result.rates(), result.folds(), result.activity(),
+        result.stimulations(), Json.pretty(provenance), Optional.of(signals));
+    return new Conversion(
+        complete, conversion.units(), conversion.unitChoice(), conversion.trialChoice(), conversion.notes(), conversion.activityChecksum());
   }
 
   /** The cells by column, without differences in how numbers are written, and without the unnamed index that pandas saves. */

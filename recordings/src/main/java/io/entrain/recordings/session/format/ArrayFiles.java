@@ -19,10 +19,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A file with named arrays (see {@link ArrayReader}): MATLAB, NumPy or HDF5. JLD, JLD2 and MATLAB v7.3 files are HDF5 files, too. */
-final class ArrayFiles implements RecordingFormat {
+public final class ArrayFiles implements RecordingFormat {
   /** What is done with an open file. */
   @FunctionalInterface
-  interface Reading<T> {
+  public interface Reading<T> {
     T read(ArrayFile file) throws IOException;
   }
 
@@ -47,7 +47,7 @@ final class ArrayFiles implements RecordingFormat {
     return hasArrays(source);
   }
 
-  static boolean hasArrays(Path path) throws IOException {
+  public static boolean hasArrays(Path path) throws IOException {
     return Files.isRegularFile(path) && (Hdf5File.isHdf5(path) || MatlabFiles.isMatlab(path) || path.toString().matches("(?i).*\\.np[yz]"));
   }
 
@@ -72,7 +72,7 @@ final class ArrayFiles implements RecordingFormat {
   }
 
   /** Opens a file, reads from it and closes it. */
-  static <T> T read(Path path, ReadingLog log, Reading<T> reading) throws IOException {
+  public static <T> T read(Path path, ReadingLog log, Reading<T> reading) throws IOException {
     log.read(path);
     if (Hdf5File.isHdf5(path)) {
       try (Hdf5File file = Hdf5File.open(path)) {

@@ -1,0 +1,47 @@
+package io.entrain.recordings.signal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.entrain.config.ConfigException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class SignalSourceTest {
+  private static String text(SplittableRandom random, String letters, int shortest) {
+    return random.ints(random.nextInt(shortest, 9), 0, letters.length()).mapToObj(i -> letters.substring(i, i + 1))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void shouldFindThePartsOfAnySource() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int example = 0; example < 500; example++) {
+      String name = text(random, "ab_\u00e41", 1);
+      String file = "no-folder/" + text(random, "ab @1", 1) + ".npz";
+      String part = text(random, "ab_,", 1);
+      int binMs = random.nextInt(1, 100);
+      SignalSource source = SignalSource.parse(name + "=" + file + ":" + part + "@" + binMs + "ms");
+      assertThat(source).isEqualTo(new SignalSource(name, Optional.of(Path.of(file)), part, source.binS()));
+      assertThat(source.binS()).hasValueCloseTo(binMs / 1000.0, within(1e-12));
+      assertThat(SignalSource.parse(part)).isEqualTo(new SignalSource(part, Optional.empty(), part, OptionalDouble.empty()));
+    }
+  }
+
+  @Test
+  void shouldReadOrRefuseAnyText() {
+    SplittableRandom random = new SplittableRandom(2);
+    for (int example = 0; example < 2000; example++) {
+      String text = text(random, "=:@/. 01ms\n", 0);
+      try {
+        assertThat(SignalSource.parse(text).binS().orElse(1)).as(text).isPositive();
+      } catch (ConfigException e) {
+        assertThat(e).hasMessageContaining("signals");
+      }
+    }
+  }
+}
