@@ -21,11 +21,12 @@ import java.util.regex.Pattern;
  *   <tr><td>peak</td><td>rate during a pulse, and of the last neuron</td></tr>
  *   <tr><td>jitter</td><td>optional: training changes the interval before each event by up to this fraction</td></tr>
  *   <tr><td>mixtures</td><td>optional: pairs of tasks whose mixtures are trained, too, such as {@code "1&2, 2&3"}</td></tr>
+ *   <tr><td>signals</td><td>optional: the number of {@link SignalNeurons}</td></tr>
  * </table>
  */
 public final class EventPulses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS = Set.of("events", "duration", "peak", "jitter", "mixtures");
+  public static final Set<String> ARGUMENTS = Set.of("events", "duration", "peak", "jitter", "mixtures", "signals");
   public static final int MAX_DURATION_MS = 100;
   private static final int ALL_TASKS = -1;
   private static final Pattern PAIR = Pattern.compile(" *([1-9]\\d{0,8})&([1-9]\\d{0,8}) *");
@@ -45,6 +46,7 @@ public final class EventPulses implements FeedForwardRates {
 
   private final List<double[]> eventsMs;
   private final List<Pulse> pulses;
+  private final int tonicNeuron;
   private final double durationMs;
   private final double peakHz;
   private final double rowMs;
@@ -61,9 +63,9 @@ public final class EventPulses implements FeedForwardRates {
     rowMs = experiment.time().feedForwardInterval() * experiment.time().dtMs();
     int neurons = experiment.population().feedForward();
     double leadInMs = experiment.time().leadInMs();
+    tonicNeuron = pulses.size() + SignalNeurons.count(args, neurons);
     EventResponses.require(
-        neurons == pulses.size() + 1,
-        "LX = %d: must be %d, one neuron for each pulse and a tonic one".formatted(neurons, pulses.size() + 1));
+        neurons == tonicNeuron + 1, "LX = %d: must be %d, one neuron for each pulse and a tonic one".formatted(neurons, tonicNeuron + 1));
     EventResponses.require(peakHz > 0, "peak = " + peakHz + " Hz: must be positive");
     EventResponses.require(
         durationMs >= rowMs && durationMs <= MAX_DURATION_MS,
@@ -169,9 +171,8 @@ public final class EventPulses implements FeedForwardRates {
 
   /** The same for a trial in which each event comes so much later than usual, ms. */
   public void draw(int task, int neuron, double[] laterMs, double[] rows) {
-    boolean tonic = neuron == pulses.size();
-    Arrays.fill(rows, tonic ? peakHz : 0);
-    if (!tonic && (pulses.get(neuron).task == task || pulses.get(neuron).task == ALL_TASKS)) {
+    Arrays.fill(rows, neuron == tonicNeuron ? peakHz : 0);
+    if (neuron < pulses.size() && (pulses.get(neuron).task == task || pulses.get(neuron).task == ALL_TASKS)) {
       double startMs = pulses.get(neuron).startMs(task) + laterMs[pulses.get(neuron).event];
       int first = (int) Math.clamp(Math.ceil(startMs / rowMs), 0, rows.length);
       Arrays.fill(rows, first, first == 0 ? 1 : Math.min(rows.length, first + (int) (durationMs / rowMs)), peakHz);

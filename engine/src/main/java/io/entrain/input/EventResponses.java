@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
  *       Their weights give each neuron of the network a constant current</td></tr>
  *   <tr><td>task_coding</td><td>optional: random (default) or one_hot, with which each tiled response belongs to a single task</td></tr>
  *   <tr><td>peak, base</td><td>highest rate of a response, and rate without one</td></tr>
+ *   <tr><td>signals</td><td>optional: the number of {@link SignalNeurons}</td></tr>
  * </table>
  *
  * <p>An event with a time for each task also tells the network which task it is: each of its neurons has another gain in each task. Of the
@@ -35,7 +36,8 @@ import java.util.stream.IntStream;
  */
 public final class EventResponses implements FeedForwardRates {
   /** Names of the arguments that are no events. */
-  public static final Set<String> ARGUMENTS = Set.of("events", "responses", "narrowest", "widest", "peak", "base", "tonic", "task_coding");
+  public static final Set<String> ARGUMENTS =
+      Set.of("events", "responses", "narrowest", "widest", "peak", "base", "tonic", "task_coding", "signals");
 
   /** A one-hot response is 0 beyond this number of widths from its peak. */
   private static final double EXTENT = 4;
@@ -57,6 +59,7 @@ public final class EventResponses implements FeedForwardRates {
   private final int neurons;
 
   private final boolean tiled;
+  private final int firstTonic;
   private final boolean oneHot;
   private final ResponseWidths widths;
   private final double peakHz;
@@ -69,7 +72,8 @@ public final class EventResponses implements FeedForwardRates {
 
   public EventResponses(ExperimentConfig experiment, PluginConfig args) {
     random = RandomStream.of(experiment.seed(), "event-responses");
-    neurons = experiment.population().feedForward() - tonicNeurons(args, experiment.population().feedForward());
+    firstTonic = experiment.population().feedForward() - tonicNeurons(args, experiment.population().feedForward());
+    neurons = firstTonic - SignalNeurons.count(args, experiment.population().feedForward());
     durationMs = experiment.time().trainDurationMs();
     rowMs = experiment.time().feedForwardInterval() * experiment.time().dtMs();
     widths = new ResponseWidths(args.number("narrowest"), args.number("widest"));
@@ -108,7 +112,7 @@ public final class EventResponses implements FeedForwardRates {
     }).toList();
   }
 
-  private static int tonicNeurons(PluginConfig args, int all) {
+  static int tonicNeurons(PluginConfig args, int all) {
     if (!isSet(args, "tonic") || all == 0) {
       return 0;
     }
@@ -167,7 +171,7 @@ public final class EventResponses implements FeedForwardRates {
   /** The rate of a feed-forward neuron in a task, Hz, as a function of the time after stim_off, ms. */
   public DoubleUnaryOperator response(int task, int neuron) {
     if (neuron >= neurons) {
-      return _ -> peakHz;
+      return _ -> neuron < firstTonic ? 0 : peakHz;
     }
     int event = 0;
     while (firstNeurons[event + 1] <= neuron) {

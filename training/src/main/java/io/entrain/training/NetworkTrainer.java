@@ -138,7 +138,7 @@ public final class NetworkTrainer {
     TaskTables tables = trial.tables();
     RandomTrialInputs inputs =
         new RandomTrialInputs(config, constants, "training", planned.loop(), tables, trial.guidance()).antithetic(tasks.size());
-    CorrelationMeter meter = planned.measure() ? meter(tables.targets()) : null;
+    CorrelationMeter meter = planned.measure() ? meter(inputs.targets()) : null;
     long spikes = cut.run(part, shard, planned.loop(), TrialKind.TRAINING, inputs, meter == null ? TrialObserver.NONE : meter);
     TrialTime time = cut.time(part, shard);
     CorrelationSum correlations =

@@ -183,6 +183,15 @@ public final class TestedNetwork {
     return new TestedNetwork(new LocalExperiment(source.directory(), source.backend()), experiment, network, weightsId, threads, cut);
   }
 
+  /** The same network in this process, with other tasks. */
+  public TestedNetwork withTasks(List<TaskTables> tasks) {
+    TestedNetwork other = new TestedNetwork(
+        undivided().source, new Experiment(experiment.config(), experiment.model(), tasks), network, weightsId, threads, cut);
+    copies = copies == null ? new ParallelTrials(network, source.backend().partitions(threads)) : copies;
+    other.copies = copies;
+    return other;
+  }
+
   /** Excitation and inhibition in each task, from the spikes in its trials. */
   public List<InputBalance> balances(List<SpikeTotals> tasks) {
     return balancesAt(tasks.stream().map(SpikeTotals::ratesPerMs).toList());

@@ -36,6 +36,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,9 +105,9 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     if (rates.size() != 1) {
       requireSameTasks(files, ExperimentFiles.FEED_FORWARD_RATES, rates, targets);
     }
-    Experiment experiment = of(
-        config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, penalty,
-        taskTables(stimulus, targets, rates, files.readStimulations(targets.size())));
+    List<TaskTables> tasks = taskTables(stimulus, targets, rates, files.readStimulations(targets.size()));
+    SignalTrials.read(files, targets.size(), range).forEach(trials -> tasks.set(trials.task(), tasks.get(trials.task()).with(trials)));
+    Experiment experiment = of(config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, penalty, tasks);
     return TrialCurrentsFile.read(files).map(currents -> experiment.withTasks(task -> task.with(currents))).orElse(experiment);
   }
 
@@ -260,6 +261,11 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     return tasks.getFirst().trialCurrents();
   }
 
+  /** The single trials of each task; empty if the network gets no signals. */
+  public List<SignalTrials> signalTrials() {
+    return tasks.stream().flatMap(task -> task.signals().stream()).toList();
+  }
+
   /** The mean spike traces of the feed-forward neurons at each update of the weights in a task, 1/ms. */
   public List<double[]> expectedInputTraces(TaskTables task) {
     TimeConfig time = config.time();
@@ -311,6 +317,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
         inputs.add(row -> ExperimentDigest.of(row, table(stimulations, config.population().neurons())));
       }
       trialCurrents().ifPresent(currents -> inputs.add(row -> ExperimentDigest.of(row, currents)));
+      signalTrials().forEach(trials -> inputs.add(trials::digest));
     }
     long sum = 0;
     for (int i = 0; i < inputs.size(); i++) {
@@ -320,7 +327,8 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     }
     return ExperimentDigest.of(
         sum,
-        tasks.stream().map(TaskTables::targets).toList(),
+        Stream.concat(tasks.stream().map(TaskTables::targets), signalTrials().stream().flatMap(trials -> trials.targets().stream()))
+            .toList(),
         model.staticSynapses(),
         model.plasticSynapses(),
         model.constants().noise().isPresent() ? NormalField.version(model.numerics().state()) : NormalField.FIRST_VERSION);

@@ -16,7 +16,7 @@ public final class ExperimentCopy {
   private static final Set<String> REPLACED = Set.of(
       ExperimentFiles.PLASTIC_INDEX, ExperimentFiles.PLASTIC_WEIGHTS, ExperimentFiles.TARGETS, ExperimentFiles.PARAMETERS,
       GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS,
-      ExperimentFiles.CHANGE_PENALTY, ExperimentFiles.STIMULATIONS);
+      ExperimentFiles.CHANGE_PENALTY, ExperimentFiles.STIMULATIONS, ExperimentFiles.SIGNALS);
 
   private ExperimentCopy() {}
 
@@ -41,6 +41,10 @@ public final class ExperimentCopy {
       Optional.ofNullable(changed.model().changePenalty()).ifPresent(files::writeChangePenalty);
       if (changed.hasStimulations()) {
         files.writeStimulations(changed.stimulations());
+      }
+      if (!changed.signalTrials().isEmpty()) {
+        SignalTrials.write(files, changed.signalTrials());
+        files.writeFeedForwardRates(changed.tasks().stream().map(TaskTables::feedForwardRates).toList());
       }
       files.writeParameters(target.loaded());
       otherFiles.accept(files);

@@ -55,6 +55,7 @@ public final class ExperimentFiles {
   static final String TRANSFER = "transfer.h5";
   static final String FEED_FORWARD_RATES = "rateX.h5";
   static final String STIMULATIONS = "stimulation.h5";
+  static final String SIGNALS = "signals.h5";
   public static final String TRIAL_CURRENTS = "X_trial.h5";
   public static final String RECORDED_VARIABILITY = "recorded-variability.h5";
   static final String INITIAL = "init.h5";
@@ -70,7 +71,7 @@ public final class ExperimentFiles {
   static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
-          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, INITIAL, PARAMETERS,
+          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, INITIAL, PARAMETERS,
           NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
@@ -87,7 +88,7 @@ public final class ExperimentFiles {
 
   private final Path directory;
   private final ExperimentConfig config;
-  private final FileHeader header;
+  final FileHeader header;
 
   ExperimentFiles(Path directory, ExperimentConfig config) {
     this.directory = directory;

@@ -105,7 +105,7 @@ public final class RandomTrialInputs implements TrialInputs {
     this.kind = kind;
     this.trial = trial;
     this.currentsTrial = trial;
-    this.tables = tables;
+    this.tables = tables.signals().map(trials -> trials.select(tables, trial)).orElse(tables);
     this.guidance = guidance;
     this.perturbation = perturbation;
     uniforms = new UniformField(RandomStream.of(config.seed(), kind + "-feed-forward"));
