@@ -4,10 +4,12 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.hdf5.Hdf5File;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.TrialSignals;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -71,6 +73,18 @@ public final class TrainingSet {
   /** The units, conditions and events of the whole recording, without any activity. Each stimulation says whether it is learned. */
   public Session description() {
     return description;
+  }
+
+  /** From 1; 0: none. */
+  public int heldOutFold() {
+    return heldOutFold;
+  }
+
+  /** The signals of all trials, which say nothing of the spikes. The recording must have some. */
+  public TrialSignals signals() {
+    try (Hdf5File file = Hdf5File.open(path())) {
+      return TrialSignals.read(file);
+    }
   }
 
   public List<Stimulation> learnedStimulations() {
