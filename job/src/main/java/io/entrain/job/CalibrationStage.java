@@ -20,14 +20,18 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.fit.signals.SignalStart;
 import io.entrain.fit.variability.RecordedVariability;
+import io.entrain.input.SignalNeurons;
 import io.entrain.input.TransferFunction;
 import io.entrain.job.task.CalibrationTasks;
 import io.entrain.recordings.CellTypes;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.result.provenance.Provenance;
@@ -168,6 +172,13 @@ public final class CalibrationStage {
       FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
       Consumer<Map<String, Object>> decisions) {
     Provenance provenance = storedDraft.provenance();
+    if (SignalNeurons.of(config()).exist()) {
+      RecordingFile learned = Optional.ofNullable(provenance.recording()).map(stored -> new RecordingFile(stored.file()))
+          .filter(file -> TrialSignals.areIn(file.session()))
+          .orElseThrow(() -> new ConfigException("feedforward_rates.args.signals: needs a converted recording with signals"));
+      runWithSignals(new SignalModel(TrainingSet.of(learned, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of()), true));
+      return;
+    }
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
@@ -186,16 +197,30 @@ public final class CalibrationStage {
         return errors;
       }, fallback);
     }
+    write(result, design.training().toLastLoop(), variability);
+  }
+
+  /** The same for a network that learns signals, which needs no pilot run. */
+  public void runWithSignals(SignalModel model) {
+    reporter.advanced("targets of single trials", 0, 1);
+    Draft draft = Draft.of(Experiment.read(storedDraft.directory()), TransferFunctions.stored(storedDraft.directory().files()), 0);
+    Experiment network = SignalStart.complete(draft, model, FitMethod.of(config()).signalInputs(model));
+    write(new Calibration.Result(network, 0), true, Optional.empty());
+  }
+
+  private void write(Calibration.Result result, boolean toLastLoop, Optional<RecordedVariability> variability) {
     reporter.advanced("writing the network", 0, 1);
-    SharedInitialisation.requireNoCheckpoints(directory, draft.config());
-    Provenance.Refinement done =
-        new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), design.training().toLastLoop(), result.rounds());
+    Provenance provenance = storedDraft.provenance();
+    Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
+    ExperimentConfig config = result.network().config();
+    SharedInitialisation.requireNoCheckpoints(directory, config);
+    Provenance.Refinement done = new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), toLastLoop, result.rounds());
     // The parameters are read again, so that an edit during the pilot runs is noticed.
     ExperimentCopy.write(draft(), result.network(), openTarget(), files -> {
       ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
       variability.ifPresent(recorded -> recorded.write(files));
     });
-    new CheckpointStore(directory, draft.config().digest()).deleteOrphanedFiles();
+    new CheckpointStore(directory, config.digest()).deleteOrphanedFiles();
   }
 
   /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */

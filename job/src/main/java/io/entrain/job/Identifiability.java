@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.upgrade.EarlierFits;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
@@ -10,6 +11,7 @@ import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.fit.coupling.SingleTrialScore;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.input.SignalNeurons;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.provenance.StoredResult;
@@ -74,9 +76,16 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
     AtomicFile.writeText(directory.resolve(FILE), ChecksummedJson.render(json));
   }
 
+  /** Why no recording can determine the weights of a network, as a clause; empty if one can. */
+  static Optional<String> whyNever(ExperimentConfig config) {
+    return SignalNeurons.of(config).exist()
+        ? Optional.of("with signals, it learns the rates of a GLM, without couplings, and many other networks would generate them")
+        : FitMethod.of(config).whyNoCouplings();
+  }
+
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */
   public static Identifiability read(StoredNetwork network) {
-    Optional<String> never = FitMethod.of(network.config()).whyNoCouplings();
+    Optional<String> never = whyNever(network.config());
     if (never.isPresent()) {
       return new Identifiability(List.of(), never.get());
     }

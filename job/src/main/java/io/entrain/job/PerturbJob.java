@@ -154,7 +154,7 @@ public final class PerturbJob {
   private static Result run(
       PerturbRequest request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, Reporter reporter) {
     Path path = request.directory;
-    ExperimentDirectory directory = ExperimentDirectory.open(path);
+    ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
     ExperimentConfig config = directory.loaded().experiment();
     Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
     if (choices.stream().anyMatch(choice -> choice.change().variesInTime())) {

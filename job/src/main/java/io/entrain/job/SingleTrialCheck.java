@@ -11,7 +11,6 @@ import io.entrain.fit.coupling.CouplingEstimate;
 import io.entrain.fit.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.fit.coupling.SingleTrialScore;
 import io.entrain.fit.coupling.SynapticWeights;
-import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.SessionCouplingEstimator;
 import io.entrain.job.Identifiability.CheckpointScore;
@@ -69,7 +68,7 @@ record SingleTrialCheck(
   }
 
   private Identifiability addScore(Identifiability known, Reporter reporter) {
-    if (FitMethod.of(stored.config()).whyNoCouplings().isPresent()) {
+    if (Identifiability.whyNever(stored.config()).isPresent()) {
       return known;
     }
     if (heldOutFold == 0) {

@@ -22,6 +22,12 @@ final class TestDocument {
     TestResults results = result.results();
     List<TestCorrelations> tasks = results.correlations();
     int loop = results.checkpointLoop();
+    double meanHz = Vectors.mean(results.tasks(), TestResults.Task::meanRateHz);
+    if (result.newSignals()) {
+      Document simulated = Document.of(Words.format("With these signals, the neurons fire at %.1f Hz on average.", meanHz), "");
+      Warning.notes(result.warnings()).forEach(simulated::note);
+      return simulated;
+    }
     Document document = Document.of(
         "%s, the mean currents follow their targets with r = %s.".formatted(
             loop == 0 ? "Before training" : "After " + Words.counted(loop, "loop"),
@@ -35,9 +41,7 @@ final class TestDocument {
           "Explained variance", Words.wholePercent(Vectors.mean(tasks, TestCorrelations::explainedShare)), Tone.PLAIN,
           "of the targets, in " + Words.counted(results.trials(), "trial") + " with frozen weights");
     }
-    document.finding(
-        "Firing rate", Words.number("%.1f Hz", Vectors.mean(results.tasks(), TestResults.Task::meanRateHz)), Tone.PLAIN,
-        "mean over neurons");
+    document.finding("Firing rate", Words.number("%.1f Hz", meanHz), Tone.PLAIN, "mean over neurons");
     Warning.notes(result.warnings()).forEach(document::note);
     for (int task = 0; task < tasks.size(); task++) {
       addCondition(results, task, document);

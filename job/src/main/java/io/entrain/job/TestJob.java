@@ -6,6 +6,7 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;
 import io.entrain.request.OptionConverters;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates trials without learning, and saves them in {@code test.h5}. */
 public final class TestJob {
-  /** What was measured, and the files that have it. */
-  public record Result(TestResults results, List<Path> files, List<Warning> warnings) implements JobEvent {
+  /** What was measured, and the files that have it. {@code newSignals}: the trials had signals for which no targets are known. */
+  public record Result(TestResults results, List<Path> files, List<Warning> warnings, boolean newSignals) implements JobEvent {
 
     public Document document() {
       return TestDocument.of(this);
@@ -46,7 +47,8 @@ public final class TestJob {
   public static Result run(TestRequest request, JobContext context) {
     request.check();
     Checkpoints.requireUsable(request.directory, RestorePoint.ofOption(request.restore));
-    return run(request, TestOptions.Sampling.INDEPENDENT, ExperimentDirectory.open(request.directory), context);
+    ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(request.directory), request.signals);
+    return run(request, TestOptions.Sampling.INDEPENDENT, directory, context);
   }
 
   /** Runs as a step of a job that has opened the directory of the request. */
@@ -61,9 +63,9 @@ public final class TestJob {
     TestOptions.SpikeOutput spikes = request.spikes == null ? null : new TestOptions.SpikeOutput(indices(request.spikes), format);
     TestOptions options = new TestOptions(
         request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling,
-        sampled(request.intracellular));
+        sampled(request.intracellular), request.meanRates);
     Path named = Objects.requireNonNullElse(request.saveIn, request.directory);
-    OutputCheck check = checkOfFolder(request.directory, named, reporter);
+    OutputCheck check = checkOfFolder(request.directory, named, reporter).reading(SignalSource.files(request.signals));
     check.require(named, ResultFiles.TEST, ResultFiles.TEST_FIGURES);
     List<String> names = new ArrayList<>(List.of(TestResultsFile.NAME));
     if (spikes != null) {
@@ -81,7 +83,7 @@ public final class TestJob {
         HardwareChoice.run(
             backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
             reporter.context());
-    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings());
+    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings(), !request.signals.isEmpty());
   }
 
   /** The currents onto the hidden neurons, or onto the others. */

@@ -1,5 +1,6 @@
 package io.entrain.request;
 
+import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -59,6 +60,20 @@ public final class FitSpec extends FitChoices {
   /** Whether {@link #variability} is left open, or names its default. */
   public boolean hasDefaultVariability() {
     return hasVariability() == withVariability(null).hasVariability();
+  }
+
+  /** The same for a recording with signals, whose network has neither couplings nor trial currents. {@code requested}: must suit it. */
+  public FitSpec forSignals(FitSpec requested) {
+    String option =
+        requested.couplings ? "couplings" : Boolean.TRUE.equals(variability) ? "variability" : excitatory == null ? "" : "excitatory";
+    if (!option.isEmpty()) {
+      throw new ConfigException(
+          "`" + option + "`: a network that learns signals has no couplings, trial currents or cell types; leave this out, or convert the "
+              + "recording without `signals`");
+    }
+    FitSpec spec = withVariability(false);
+    spec.noCouplings = true;
+    return spec;
   }
 
   public FitSpec withFold(@Nullable Integer other) {

@@ -7,6 +7,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -137,6 +138,10 @@ public final class PerturbRequest extends Submittable {
   @Option(names = "--seed", paramLabel = "N", description = "With --save-in: simulate other trials, with this seed for their noise.")
   public @Nullable Long seed;
 
+  @JsonIgnore
+  @Option(names = "--signals", paramLabel = "NAME=FILE", description = SIGNALS_HELP)
+  public List<String> signals = List.of();
+
   @Section("Files")
   @Option(names = "--spikes", paramLabel = "all", description = "Keep the spikes of all neurons in the perturbed trials.")
   public @Nullable String spikes;
@@ -167,6 +172,7 @@ public final class PerturbRequest extends Submittable {
 
   @Override
   void checkTogether() {
+    requireFolder(signals, saveIn);
     int changes = change.given().size() + (perturbations == null ? 0 : 1);
     String options = RequestOption.of(Change.class).stream().map(option -> "`" + option.name() + "`").collect(Collectors.joining(", "));
     if (changes == 0) {

@@ -1,5 +1,7 @@
 package io.entrain.request;
 
+import io.entrain.config.ConfigException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,9 @@ public abstract sealed class Request extends OptionGroup
     permits AnalyseRequest, CompareRequest, ConvertRequest, ExportRequest, ImportRequest, InspectRequest, ReportRequest, ResultsRequest,
     RewireRequest, Submittable {
   static final String DEFAULT_CHECKPOINT = "the one that 'fit' has selected, unless the network was trained since; otherwise the latest";
+  static final String SIGNALS_HELP = "With --save-in: give all trials this signal in place of the recorded one. Its times count from the "
+      + "event that trials are aligned to. Can be repeated.";
+
   public static final String DEFAULT_FORMAT = "pdf";
   public static final String FORMAT_HELP = "Format of figures: pdf, svg or png (default: ${DEFAULT-VALUE}).";
   public static final String SET_HELP = "Set a parameter, as a last line of entrain.conf would do it: --set \"K = 100\". Can be repeated.";
@@ -53,4 +58,11 @@ public abstract sealed class Request extends OptionGroup
 
   /** The rules that the declarations of single options do not have. */
   void checkTogether() {}
+
+  /** Stored results are always those of the recorded signals. */
+  static void requireFolder(List<String> signals, @Nullable Path saveIn) {
+    if (!signals.isEmpty() && saveIn == null) {
+      throw new ConfigException("`signals`: needs `save_in`, because the stored results of a network are those of its recorded signals");
+    }
+  }
 }

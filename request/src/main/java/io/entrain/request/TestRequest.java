@@ -3,6 +3,7 @@ package io.entrain.request;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,6 +50,10 @@ public final class TestRequest extends Submittable {
   @Option(names = "--independent", description = "Simulate independent trials, which is the default.")
   public boolean independent;
 
+  @JsonIgnore
+  @Option(names = "--signals", paramLabel = "NAME=FILE", description = SIGNALS_HELP)
+  public List<String> signals = List.of();
+
   @Section("Files")
   @Option(
       names = "--spikes",
@@ -62,6 +67,9 @@ public final class TestRequest extends Submittable {
       paramLabel = "F",
       description = "Format of this file: sonata (HDF5), npz (NumPy) or nwb (default: ${DEFAULT-VALUE}).")
   public String spikesFormat = DEFAULT_SPIKES_FORMAT;
+
+  @Option(names = "--mean-rates", description = "Keep the mean rates of all neurons in test.h5, and not only those of 300.")
+  public boolean meanRates;
 
   @Mixin
   @JsonUnwrapped
@@ -90,5 +98,10 @@ public final class TestRequest extends Submittable {
   @Override
   public @Nullable String figureFormat() {
     return noPlot || saveIn != null ? null : format;
+  }
+
+  @Override
+  void checkTogether() {
+    requireFolder(signals, saveIn);
   }
 }

@@ -30,11 +30,11 @@ final class OverviewRecorder {
   private final int[] sample;
   private final List<ResponseSums> responses;
 
-  OverviewRecorder(TestedNetwork network) {
+  OverviewRecorder(TestedNetwork network, boolean allNeurons) {
     this.network = network;
     experiment = network.experiment();
     int neurons = RecordedUnits.of(experiment.config()).count();
-    sample = Vectors.evenlySpaced(neurons, MOST_NEURONS);
+    sample = Vectors.evenlySpaced(neurons, allNeurons ? neurons : MOST_NEURONS);
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
   }
 

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param spikes spikes that are written to a file of their own; null: none
  * @param seed chooses other random numbers for the trials; null: the usual ones of the network
  * @param intracellular the potentials and currents that are written to a file of their own; null: none
+ * @param allRates whether the results have the mean rates of all neurons, however many these are
  */
 public record TestOptions(
     int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
-    @Nullable Long seed, Sampling sampling, IntracellularRecorder.@Nullable Choice intracellular) {
+    @Nullable Long seed, Sampling sampling, IntracellularRecorder.@Nullable Choice intracellular, boolean allRates) {
   /** How the trial currents of different trials are related. */
   public enum Sampling {
     /** Trials are independent. */
@@ -29,7 +30,7 @@ public record TestOptions(
 
   /** Options of a test of independent trials with the usual random numbers. */
   public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
-    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT, null);
+    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT, null, false);
   }
 
   /**

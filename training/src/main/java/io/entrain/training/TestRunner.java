@@ -75,7 +75,7 @@ public final class TestRunner {
     units = RecordedUnits.of(config);
     chosen = chosen();
     spikeTotals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
-    overview = new OverviewRecorder(network);
+    overview = new OverviewRecorder(network, options.allRates());
     intracellular = sampled == null ? null : new IntracellularRecorder(config, sampled, options.trials(), experiment.tasks().size());
   }
 

@@ -76,7 +76,8 @@ public final class SubmitOptions extends ClusterConnection {
   /** Submits a job, and returns the exit code. {@code json}: whether the user wants JSON. */
   public int submit(BaseCommand command, Submittable request, boolean json) {
     for (RequestOption option : RequestOption.of(request.getClass())) {
-      if (!option.isSent() && option.declaration() != null && option.valueIn(request) != null) {
+      Object value = option.valueIn(request);
+      if (!option.isSent() && option.declaration() != null && value != null && !value.equals(List.of())) {
         throw new ConfigException("`" + option.name() + "`: applies only to a job on this machine");
       }
     }

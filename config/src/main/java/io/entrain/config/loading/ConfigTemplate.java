@@ -25,6 +25,8 @@ public enum ConfigTemplate {
   SETTLING,
   /** A network with hidden neurons that generates a recording after pulses, in place of {@link #RECORDING} and {@link #EVENTS}. */
   PULSES,
+  /** Input neurons that follow the signals of each trial, to be added to {@link #EVENTS} or {@link #PULSES}. */
+  SIGNALS,
   /** A balanced network in which a recording is embedded. */
   BALANCED;
 

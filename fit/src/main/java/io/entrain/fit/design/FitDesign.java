@@ -127,6 +127,14 @@ public record FitDesign(
     return new FitDesign(inputs, start, penalties, pilot, other, testTrials, weakResponseFactor);
   }
 
+  /** The same design for a network that learns signals: it has no pilot runs, and is trained for this number of loops of each task. */
+  public FitDesign forSignals(int loopsPerTask) {
+    return new FitDesign(
+        inputs, start, penalties, new Pilot(Correction.SKIPPED, 0, pilot.trials), new Training(loopsPerTask, loopsPerTask, true),
+        testTrials,
+        1);
+  }
+
   /** The same design for a network whose couplings are all 0, so that it keeps only the weights from stimulated neurons. */
   public FitDesign withoutCouplings() {
     Start uncoupled = new Start(false, start.maxLoopGain, start.inputsCarryResponses, start.regression, start.stimulations);

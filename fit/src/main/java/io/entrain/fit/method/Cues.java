@@ -51,7 +51,7 @@ record Cues() implements FitMethod {
   }
 
   private String parameters(NetworkRequest request, double decayMs) {
-    return EventInputs.addCues(RecurrentParameters.text(request, design(request), decayMs), request.rates().undisturbed(), decayMs);
+    return EventInputs.addCues(RecurrentParameters.text(request, design(request), decayMs), request, decayMs);
   }
 
   /** Most networks cannot bridge cues with the fast synapses of their couplings, so slow ones without couplings come first. */

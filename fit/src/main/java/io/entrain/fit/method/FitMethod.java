@@ -9,8 +9,10 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.CouplingStart;
 import io.entrain.fit.network.NetworkRequest;
+import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +114,16 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
   /** The decisions for a network whose parameter file is still to be written. */
   default FitDesign design(NetworkRequest request) {
     return design(NetworkTraits.generated(request.couplings().isPresent()), request.settings());
+  }
+
+  /** What the input neurons get of the signals of each trial. Throws a {@link ConfigException} if the method cannot learn them. */
+  default SignalCode signalInputs(SignalModel model) {
+    throw new ConfigException("`inputs` " + name() + ": cannot learn the signals of this recording; use `inputs` tiled or pulses");
+  }
+
+  /** The least number of loops of all conditions together if the network learns signals. */
+  default int signalLoops() {
+    return 1;
   }
 
   /** The calibration of a draft, with the steps of this method in their order. {@code neurons}: what is known of them. */

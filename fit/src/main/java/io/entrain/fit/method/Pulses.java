@@ -14,12 +14,14 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.pulses.HiddenDesign;
 import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.fit.pulses.PulseStart;
 import io.entrain.input.EventPulses;
 import io.entrain.network.SharedPlasticWiring;
+import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The network gets only a brief pulse at each event, and generates what follows. Hidden neurons stand for the unrecorded circuit. */
 record Pulses() implements FitMethod {
+  /** With signals, each loop is another recorded trial, and the hidden neurons need hundreds to learn what to keep of them. */
+  private static final int SIGNAL_LOOPS = 600;
+
   /** The number of training loops of each task in a network with pulses. With half as many, trial currents cost a point of the score. */
   private static final DesignSetting PULSE_LOOPS = DesignSetting.count("pulse_loops", 20);
   /** The ridge penalty of a network with pulses, for each row of the targets and times {@code tau_plas}, 1/ms. */
@@ -123,6 +128,16 @@ record Pulses() implements FitMethod {
   @Override
   public List<String> candidates(NetworkRequest request, CouplingSearch search) {
     return List.of(parameters(request));
+  }
+
+  @Override
+  public SignalCode signalInputs(SignalModel model) {
+    return model.presentValues();
+  }
+
+  @Override
+  public int signalLoops() {
+    return SIGNAL_LOOPS;
   }
 
   @Override

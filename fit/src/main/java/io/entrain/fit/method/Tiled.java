@@ -10,11 +10,13 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.training.TrialBatch;
+import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
@@ -55,6 +57,9 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   /** Slower synapses could not pass on a stimulation in time, however slow the other responses are. */
   private static final double MAX_STIMULATED_DECAY_MS = 40;
 
+  /** Synapses delay the signals by about their decay time. */
+  private static final double SIGNAL_DECAY_MS = 15;
+
   @Override
   public String name() {
     return "tiled";
@@ -75,11 +80,13 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   public String parameters(NetworkRequest request) {
     RatesToLearn control = request.rates().undisturbed();
     double decayMs = RecurrentParameters.usualDecayMs(request);
-    if (request.couplings().isEmpty()) {
+    if (request.signals() > 0) {
+      decayMs = SIGNAL_DECAY_MS;
+    } else if (request.couplings().isEmpty()) {
       boolean stimulated = request.rates().tasks() > control.tasks();
       decayMs = requiredDecayMs(control).orElse(stimulated ? Math.min(decayMs, MAX_STIMULATED_DECAY_MS) : decayMs);
     }
-    return EventInputs.addTiled(RecurrentParameters.text(request, design(request), decayMs), control, decayMs);
+    return EventInputs.addTiled(RecurrentParameters.text(request, design(request), decayMs), request, decayMs);
   }
 
   @Override
@@ -94,6 +101,11 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   private static OptionalDouble requiredDecayMs(RatesToLearn control) {
     boolean brief = control.timescaleMs() < RecurrentParameters.MIN_TIMESCALE_MS;
     return brief ? OptionalDouble.of(RecurrentParameters.MIN_TIMESCALE_MS) : OptionalDouble.empty();
+  }
+
+  @Override
+  public SignalCode signalInputs(SignalModel model) {
+    return model.copies();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.fit.coupling.CouplingEstimate;
 import io.entrain.fit.data.SessionEstimator;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.fit.variability.RecordedVariability;
 import java.util.HashMap;
@@ -21,12 +22,19 @@ public final class Estimates {
   private final TrainingSet training;
   private final Lazy<EstimatedRates> rates;
   private final Lazy<Optional<RecordedVariability>> variability;
+  private final Lazy<SignalModel> signals;
   private final Map<SessionEstimator<CouplingEstimate>, CouplingEstimate> couplings = new HashMap<>();
 
   public Estimates(TrainingSet training) {
     this.training = training;
     rates = new Lazy<>(() -> EstimatedRates.of(training));
     variability = new Lazy<>(() -> RecordedVariability.of(training));
+    signals = new Lazy<>(() -> new SignalModel(training, true));
+  }
+
+  /** The GLM of a recording that has signals. */
+  public SignalModel signals() {
+    return signals.get();
   }
 
   public TrainingSet training() {

@@ -65,6 +65,9 @@ public final class EventInputs {
 
   private static final double CUE_PENALTY = 0.6;
 
+  /** The same with signals. Training sees only a few trials, and must not undo what the regression has learned from hundreds. */
+  private static final double SIGNAL_PENALTY = 10_000;
+
   private static final int TONIC_NEURONS = 4;
   /** Neurons that respond to a cue, for each task. The more there are, the less their single spikes matter. */
   private static final int CUE_NEURONS = 80;
@@ -81,6 +84,7 @@ public final class EventInputs {
       feedforward_rates.args.tonic = "min(%d, floor(LX/3))" # of the LX neurons, so many always fire at the peak rate
       """.formatted(TONIC_NEURONS);
 
+  private final NetworkRequest request;
   private final RatesToLearn rates;
   private final double decayMs;
   private final List<Event> events;
@@ -89,22 +93,24 @@ public final class EventInputs {
   /** The values of the template that differ between the kinds of responses. {@code more}: further lines. */
   private record Kind(String responses, int neurons, String leadIn, String baseRate, double penalty, String more) {}
 
-  private EventInputs(RatesToLearn rates, List<Event> events, double decayMs) {
-    this.rates = rates;
+  private EventInputs(NetworkRequest request, DoublePredicate isLate, double decayMs) {
+    this.request = request;
     this.decayMs = decayMs;
-    this.events = events;
+    rates = request.rates().undisturbed();
+    events = events(rates, isLate);
     widths = affordable(new ResponseSharpness(rates).widthMs(SHORTEST_MS, LONGEST_MS));
   }
 
   /** Adds tiled inputs to a parameter file. {@code decayMs}: the time constant of the plastic current. */
-  public static String addTiled(String parameters, RatesToLearn rates, double decayMs) {
-    EventInputs inputs = new EventInputs(rates, events(rates, timeMs -> timeMs >= rates.rowMs()), decayMs);
-    return inputs.addTo(parameters, new Kind("tiled", inputs.tiles(inputs.widths), "stim_off", "0 Hz", TILED_PENALTY, NO_STIMULUS));
+  public static String addTiled(String parameters, NetworkRequest request, double decayMs) {
+    EventInputs inputs = new EventInputs(request, timeMs -> timeMs >= request.rates().rowMs(), decayMs);
+    double penalty = request.signals() > 0 ? SIGNAL_PENALTY : TILED_PENALTY;
+    return inputs.addTo(parameters, new Kind("tiled", inputs.tiles(inputs.widths), "stim_off", "0 Hz", penalty, NO_STIMULUS));
   }
 
   /** Adds cues to a parameter file. {@code decayMs}: the time constant of the plastic current. */
-  public static String addCues(String parameters, RatesToLearn rates, double decayMs) {
-    EventInputs inputs = new EventInputs(rates, events(rates, _ -> false), decayMs);
+  public static String addCues(String parameters, NetworkRequest request, double decayMs) {
+    EventInputs inputs = new EventInputs(request, _ -> false, decayMs);
     String leadIn = "min(stim_off, " + ParameterTexts.ms(Math.rint(LEAD_IN * decayMs)) + ")";
     return inputs.addTo(parameters, new Kind("cues", inputs.cues(), leadIn, "5 Hz", CUE_PENALTY, ""));
   }
@@ -156,7 +162,8 @@ public final class EventInputs {
 
   private String addTo(String recurrent, Kind kind) {
     Map<String, String> values = placeholders(events, EventResponses.ARGUMENTS);
-    values.put("count", String.valueOf(kind.neurons + TONIC_NEURONS));
+    values.put("count", String.valueOf(kind.neurons + request.signals() + TONIC_NEURONS));
+    values.put("every", request.inputInterval());
     values.put("lead", kind.leadIn);
     values.put("responses", kind.responses);
     values.put("narrowest", ParameterTexts.ms(widths.narrowestMs()));
@@ -169,8 +176,8 @@ public final class EventInputs {
     return recurrent + text(values, kind);
   }
 
-  private static String text(Map<String, String> values, Kind kind) {
-    return ConfigTemplate.EVENTS.text(values) + kind.more + TONIC;
+  private String text(Map<String, String> values, Kind kind) {
+    return ConfigTemplate.EVENTS.text(values) + kind.more + TONIC + request.signalsText();
   }
 
   private int cues() {

@@ -53,7 +53,7 @@ public final class RecurrentParameters {
     int excitatory = couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
         .orElse(request.excitatory().orElse(Math.ceilDiv(neurons, 2)));
     int sources = couplings.map(SessionCouplings::simultaneous).orElse(neurons);
-    int maxInputs = couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
+    int maxInputs = request.signals() > 0 ? 0 : couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
     int fromExcitatory = Math.min(excitatory, maxInputs);
     int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
     Map<String, String> values = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ public final class RecurrentParameters {
     values.put("decay", ParameterTexts.ms(decayMs));
     int inputs = Math.min(sources, fromExcitatory + fromInhibitory);
     double meanPower = rates.table().all().map(rateHz -> power(rateHz, decayMs)).average().orElseThrow();
-    values.put("penalty", ParameterTexts.rounded(design.penalties().recurrent() * inputs * meanPower, 1));
+    values.put("penalty", ParameterTexts.rounded(design.penalties().recurrent() * Math.max(1, inputs) * meanPower, 1));
     values.put("external", "0");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.RECORDING.text(values), Path.of("")).experiment();
     values.put("external", ParameterTexts.rounded(externalInput(rates, config), 2));

@@ -44,30 +44,43 @@ public final class PulseParameters {
   /** Conditions on a line or a circle, such as contrasts or directions, have this number of neighbours. */
   private static final int NEIGHBOURS = 2;
 
+  /** The penalty of a network that learns signals, which does not depend on the number of conditions. */
+  private static final double SIGNAL_PENALTY = 0.015;
+
+  /** Slower synapses predict signals no better, and would themselves keep much of the history that recurrence is to hold. */
+  private static final double SIGNAL_DECAY_MS = 70;
+
   private PulseParameters() {}
 
   public static String text(NetworkRequest request, FitDesign design) {
     RatesToLearn rates = request.rates().undisturbed();
     Integer hidden = request.hidden();
     double timescaleMs = RecurrentParameters.timescaleMs(rates);
-    double decayMs = Math.min(MAX_DECAY_MS, Math.rint(RELATIVE_DECAY * timescaleMs));
+    boolean signals = request.signals() > 0;
+    double decayMs = signals ? SIGNAL_DECAY_MS : Math.min(MAX_DECAY_MS, Math.rint(RELATIVE_DECAY * timescaleMs));
     List<Event> events = EventInputs.events(rates, timeMs -> Math.rint(timeMs) > 0);
     Map<String, String> values = EventInputs.placeholders(events, EventPulses.ARGUMENTS);
     values.put("recorded", String.valueOf(rates.neurons()));
-    values.put(
-        "hidden",
-        String.valueOf(hidden == null ? defaultHidden(rates.neurons(), rates.tasks() * rates.rows() * rates.rowMs(), decayMs) : hidden));
-    values.put("sources", String.valueOf(Math.min(MAX_SOURCES, rates.neurons())));
+    if (hidden == null) {
+      hidden = signals ? USUAL_HIDDEN : defaultHidden(rates.neurons(), rates.tasks() * rates.rows() * rates.rowMs(), decayMs);
+    }
+    values.put("hidden", String.valueOf(hidden));
+    values.put("sources", String.valueOf(signals ? 0 : Math.min(MAX_SOURCES, rates.neurons())));
+    values.put("every", request.inputInterval());
+    values.put("lead", signals ? "60 ms" : "20 ms");
+    values.put("jitter", signals ? "0" : "0.6");
     values.put("duration", ParameterTexts.ms(rates.rows() * rates.rowMs()));
     values.put("bin", ParameterTexts.ms(rates.rowMs()));
     values.put("decay", ParameterTexts.ms(decayMs));
-    values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList())));
-    values.put("penalty", ParameterTexts.rounded(design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs, 2));
-    values.put("mixtures", mixtures(rates.table().firstConditions(rates.tasks())));
+    values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList()) + request.signals()));
+    double penalty = signals ? SIGNAL_PENALTY : design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs;
+    values.put("penalty", ParameterTexts.rounded(penalty, 2));
+    values.put("mixtures", signals ? "" : mixtures(rates.table().firstConditions(rates.tasks())));
     values.put("external", "0");
-    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + ConfigTemplate.PULSES.text(values), Path.of("")).experiment();
+    ExperimentConfig config =
+        ConfigLoader.parse("seed = 1\n" + ConfigTemplate.PULSES.text(values) + request.signalsText(), Path.of("")).experiment();
     values.put("external", ParameterTexts.rounded(RecurrentParameters.externalInput(rates, config), 2));
-    return ConfigTemplate.PULSES.text(values) + RecurrentParameters.window(timescaleMs);
+    return ConfigTemplate.PULSES.text(values) + request.signalsText() + RecurrentParameters.window(timescaleMs);
   }
 
   /**

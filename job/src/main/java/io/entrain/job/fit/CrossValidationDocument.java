@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.StimulationScore;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareDocument;
 import io.entrain.job.Warning;
 import io.entrain.job.Warning.Kind;
@@ -22,6 +23,7 @@ final class CrossValidationDocument {
 
   static Document of(CrossValidationJob.Result study) {
     Document document = Document.of(answer(study), study.subject());
+    Optional.ofNullable(study.signals()).ifPresent(score -> SignalFindings.addTo(document, score));
     if (!Double.isNaN(study.explained().mean())) {
       document.finding(
           "Held-out R\u00b2", Words.wholePercent(study.explained().mean(), study.explained().error()), Tone.BOLD,
@@ -61,6 +63,10 @@ final class CrossValidationDocument {
 
   /** The PSTH is the baseline if the stored scores have no denoised one. */
   static String answer(CrossValidationJob.Result study) {
+    SignalScore signals = study.signals();
+    if (signals != null) {
+      return SignalFindings.answer(signals);
+    }
     boolean denoised = !Double.isNaN(study.denoisedBaseline().mean());
     Estimate baseline = denoised ? study.denoisedBaseline() : study.psthBaseline();
     Estimate difference = denoised ? study.denoisedDifference() : study.psthDifference();

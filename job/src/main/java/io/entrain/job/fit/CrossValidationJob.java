@@ -18,6 +18,7 @@ import io.entrain.files.Json;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitSettings;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -101,6 +102,12 @@ public final class CrossValidationJob {
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public @Nullable Ablation ablation() {
       return Ablation.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList()).orElse(null);
+    }
+
+    /** The mean over the fits of their scores in single trials; null unless all of them have learned signals. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public @Nullable SignalScore signals() {
+      return SignalScore.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList()).orElse(null);
     }
 
     /** The mean over the fits of their scores in each stimulation. */
@@ -325,11 +332,12 @@ public final class CrossValidationJob {
     List<FoldScore> scores = ended.stream().map(FoldOutcome::score).toList();
     CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
     FoldMeans means = FoldMeans.of(scores);
-    if (!scores.isEmpty() && Double.isNaN(means.explained().mean())) {
+    boolean unscored = !scores.isEmpty() && Double.isNaN(means.explained().mean());
+    if (unscored && SignalScore.read(scores.getFirst().directory().resolve(ProvenanceFile.FIT_SUMMARY)).isEmpty()) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
           "The fits have no mean score, because noise hides the responses in held-out trials; convert with fewer `folds`.");
-    } else if (means.fits() < scores.size()) {
+    } else if (!unscored && means.fits() < scores.size()) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
           "%d of the %d fits are left out of the mean, because their held-out trials are too few, or their tables of scores are gone."

@@ -24,6 +24,7 @@ import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecordedCouplings;
 import io.entrain.fit.network.TypeContradictions;
 import io.entrain.fit.rates.EstimatedRates;
+import io.entrain.fit.signals.SignalStart;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.InitJob;
 import io.entrain.job.OptionNames;
@@ -31,6 +32,7 @@ import io.entrain.job.Reporter;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.recordings.TrialEvents;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitSpec;
 import io.entrain.request.InitSources;
 import io.entrain.result.provenance.Provenance;
@@ -65,10 +67,13 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     EstimatedRates rates = reporter.during("estimating the recorded rates", this::rates);
     String denoising = rates.denoise(reporter).orElse("none");
     rates.rareConditions().ifPresent(note -> reporter.warn(Warning.Kind.RECORDING, note));
-    AlignmentCheck alignment = spec.events.isEmpty() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
+    AlignmentCheck alignment =
+        spec.events.isEmpty() && !hasSignals() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
     CouplingOutcome.Listener listener = (outcome, message) -> {
-      plan.addOutcome(outcome);
-      reporter.warn(Warning.Kind.COUPLINGS, message);
+      if (!hasSignals()) { // such a network has no synapses between recorded units
+        plan.addOutcome(outcome);
+        reporter.warn(Warning.Kind.COUPLINGS, message);
+      }
     };
     RecordedCouplings couplings =
         new RecordedCouplings(estimates, !spec.noCouplings, spec.excitatory, reporter, listener);
@@ -95,8 +100,9 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
   private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     GivenSettings settings = plan.spec().settings();
     FitMethod method = RecordedNetwork.method(plan.spec().inputs);
+    int signals = hasSignals() ? method.signalInputs(reporter.during("fitting the GLM", estimates::signals)).size() : 0;
     NetworkRequest request =
-        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides());
+        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides(), signals);
     List<String> networks = method.candidates(request, new CouplingSearch(couplings, settings, directory));
     List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
@@ -112,9 +118,17 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
     FitMethod method = FitMethod.of(config);
     FitDesign design = method.design(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
+    if (hasSignals()) {
+      SignalStart.requireSuitable(config, method.signalInputs(estimates.signals()));
+      return design.forSignals(Math.ceilDiv(method.signalLoops(), conditions));
+    }
     // Training would mix stimulated conditions into their controls. If weights can be set and kept like couplings, it is not needed.
     boolean keepsWeights = !coupled && design.start().stimulations() && method.couplingTauMs(config, rates.neurons()).isPresent();
     return keepsWeights ? design(config, true, rates).withoutCouplings() : design;
+  }
+
+  private boolean hasSignals() {
+    return TrialSignals.areIn(recording.session());
   }
 
   private record Draft(InitJob.Result result, FitDesign design) {}

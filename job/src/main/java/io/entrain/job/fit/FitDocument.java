@@ -40,15 +40,16 @@ final class FitDocument {
     Optional<CompareJob.Result> comparison = fit.comparison();
     String answer = failed
         ? "The fit has failed: the network explains much less than its baseline."
-        : comparison.map(CompareDocument::answer)
+        : fit.signals().map(SignalFindings::answer).or(() -> comparison.map(CompareDocument::answer))
             .orElse("The network is trained, but has no held-out score: the recording has only mean rates.");
     int hidden = fit.ablation().map(Ablation::hiddenNeurons).orElse(0);
     Document document = Document.of(answer, recording(fit.recording()) + (hidden > 0 ? "; " + hidden + " hidden neurons" : ""));
     Table about = document.detail("");
     about.say("The scored checkpoint, which other commands use by default, is that of loop " + fit.loop() + ".");
 
+    fit.signals().ifPresent(score -> SignalFindings.addTo(document, score));
     comparison.ifPresent(compared -> CompareDocument.addScore(compared, document));
-    comparison.flatMap(FitDocument::missingScore).ifPresent(about::say);
+    comparison.filter(_ -> fit.signals().isEmpty()).flatMap(FitDocument::missingScore).ifPresent(about::say);
     fit.verdict().ifPresent(verdict -> {
       if (verdict.limit() == FitVerdict.Limit.RECORDING) {
         about.say(verdict.text());
@@ -147,7 +148,7 @@ final class FitDocument {
     switch (check) {
       case PASSED -> document.finding("Connectivity", "check passed", Tone.GOOD, evidence + "not a proof");
       case FAILED -> document.finding("Connectivity", "check failed", Tone.BAD, evidence + "weights undetermined");
-      case NOT_POSSIBLE -> addUncheckedConnectivity(fit.generatesActivity(), document);
+      case NOT_POSSIBLE -> addUncheckedConnectivity(fit.generatesActivity() && fit.signals().isEmpty(), document);
     }
     Table details = document.detail("Connectivity check: " + check.text());
     if (doubt.isPresent()) {

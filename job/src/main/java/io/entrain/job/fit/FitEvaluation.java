@@ -4,6 +4,7 @@ import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.VarianceShare;
+import io.entrain.engine.simulation.Backend;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -13,7 +14,9 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.TypeContradictions;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.input.SignalNeurons;
 import io.entrain.job.AblationStep;
 import io.entrain.job.Checkpoints;
 import io.entrain.job.CompareJob;
@@ -35,9 +38,12 @@ import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestOptions;
+import io.entrain.training.TestedNetwork;
 import io.entrain.training.checkpoint.Checkpoint;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -65,7 +71,7 @@ record FitEvaluation(
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      @Nullable Ablation ablation, List<Warning> warnings, ResultInputs inputs, Document document) {}
+      @Nullable Ablation ablation, @Nullable SignalScore signals, List<Warning> warnings, ResultInputs inputs, Document document) {}
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
@@ -74,7 +80,8 @@ record FitEvaluation(
     FitJob.Evaluation scored = evaluate(prepared);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        scored.ablation().orElse(null), reporter.warnings(), inputs(scored), FitDocument.of(scored, reporter.warnings()));
+        scored.ablation().orElse(null), scored.signals().orElse(null), reporter.warnings(), inputs(scored),
+        FitDocument.of(scored, reporter.warnings()));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
@@ -112,7 +119,7 @@ record FitEvaluation(
   private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
     if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
-      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of());
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of(), false);
     }
     int simulated = ScoringTrials
         .of(
@@ -143,17 +150,35 @@ record FitEvaluation(
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
-    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
+    boolean hasSignals = SignalNeurons.of(network.config()).exist();
+    Optional<FitVerdict> verdict = comparison.filter(_ -> !hasSignals) // its rules are about mean responses
+        .filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
         .map(compared -> verdict(compared, FitMethod.of(network.config()), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
     Optional<VarianceShare> score = comparison.map(compared -> compared.results().score());
-    Optional<Ablation> ablation = Ablation.read(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)).filter(_ -> repeated)
-        .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
+    Path summary = directory.path().resolve(ProvenanceFile.FIT_SUMMARY);
+    Optional<Ablation> ablation = hasSignals
+        ? Optional.empty()
+        : Ablation.read(summary).filter(_ -> repeated)
+            .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
+    Optional<SignalScore> signals = hasSignals && prepared.scoredFold() > 0
+        ? SignalScore.read(summary).filter(_ -> repeated).or(() -> Optional.of(scoreSignals(prepared, loop)))
+        : Optional.empty();
     boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();
     FitJob.Started recorded = new FitJob.Started(recording.session(), trials);
-    return new FitJob.Evaluation(loop, comparison, verdict, ablation, recorded, determined, alignment.isPresent(), generated, files);
+    return new FitJob.Evaluation(
+        loop, comparison, verdict, ablation, signals, recorded, determined, alignment.isPresent(), generated, files);
+  }
+
+  /** It reads the currents in every few steps, which only processors in this process can do quickly. */
+  private SignalScore scoreSignals(FitPreparation.Prepared prepared, int loop) {
+    TestedNetwork network = TestedNetwork.open(
+        new LocalExperiment(directory, Backend.processors()), new RestorePoint.Loop(loop), reporter.context().parallelism(),
+        reporter::warn);
+    return SignalScoring
+        .score(network, directory.files(), estimates.of(prepared.scoredFold(), prepared.plan().spec()), recording, reporter);
   }
 
   private FitVerdict verdict(CompareJob.Result compared, FitMethod method, Optional<String> alignment) {

@@ -9,6 +9,7 @@ import io.entrain.files.RunLock;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitSettings;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareJob;
 import io.entrain.job.DividedWork;
 import io.entrain.job.FitVerdict;
@@ -55,8 +56,9 @@ public final class FitJob {
    *
    * @param loop the checkpoint that was scored, and that later jobs use by default
    * @param comparison empty if the recording has mean rates only
-   * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
+   * @param verdict empty if there is no comparison, if the noise of the recorded trials is not known, or if they have signals
    * @param ablation where the responses come from; empty if the network has no score
+   * @param signals the score in single trials; empty if the recording has no signals, or if no trials are held out
    * @param recording what is known of the recorded trials
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
@@ -68,6 +70,7 @@ public final class FitJob {
       Optional<CompareJob.Result> comparison,
       Optional<FitVerdict> verdict,
       Optional<Ablation> ablation,
+      Optional<SignalScore> signals,
       Started recording,
       boolean determined,
       boolean misaligned,

@@ -16,6 +16,7 @@ import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitPlan.Stage;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitChoices;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
@@ -104,7 +105,8 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
     request.spec.requireSuitableFor(inputs);
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
-    FitSpec spec = given.withFold(fold).withInputs(inputs).withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
+    FitSpec spec = (TrialSignals.areIn(recording.session()) ? given.forSignals(request.spec) : given).withFold(fold).withInputs(inputs)
+        .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
     DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
     Optional<FitPlan> continued =
@@ -175,7 +177,11 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
         plan.addOutcome(outcome);
         warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
       });
-      stage.run(decided, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
+      if (TrialSignals.areIn(recording.session())) {
+        stage.runWithSignals(estimates.of(fold, plan.spec()).signals());
+      } else {
+        stage.run(decided, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
+      }
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
       reporter.report(new FitJob.Calibrated());

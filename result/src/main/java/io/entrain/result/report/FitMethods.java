@@ -8,6 +8,7 @@ import io.entrain.config.loading.LoadedConfig;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.input.SignalNeurons;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.recordings.ConvertedRecording;
@@ -91,6 +92,7 @@ final class FitMethods {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
     List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
+    boolean signals = SignalNeurons.of(config).exist();
     String model = parameter("cell_model");
     String cell = switch (model) {
       case "lif" -> "leaky integrate-and-fire neurons";
@@ -106,15 +108,17 @@ final class FitMethods {
         recording(),
         when(isPooled(), "the units of several sessions were pooled"),
         imaging.orElse(""),
-        method.inputs(),
+        signals ? "" : method.inputs(),
         method.hiddenNeurons(),
-        "the target current of each " + method.targetedNeuron() + " was computed from " + (isDenoised() ? "the denoised" : "the")
-            + " peri-stimulus time histogram "
-            + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
-            + when(calibrated, ", and corrected for the errors of pilot runs"),
+        signals
+            ? signals(units)
+            : "the target current of each " + method.targetedNeuron() + " was computed from " + (isDenoised() ? "the denoised" : "the")
+                + " peri-stimulus time histogram "
+                + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
+                + when(calibrated, ", and corrected for the errors of pilot runs"),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
-            : withoutCouplings(),
+            : when(!signals, withoutCouplings()),
         when(coupled && had(CouplingOutcome.NOT_DETERMINED), "sessions that did not determine couplings got none"),
         when(coupled && had(CouplingOutcome.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
         when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
@@ -135,6 +139,15 @@ final class FitMethods {
         method.caveat(),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
+  }
+
+  private String signals(RecordedUnits units) {
+    boolean pulses = FitMethod.of(loaded.experiment()).generatesActivity();
+    return "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its signals; "
+        + "the network received " + (pulses ? "pulses and the present values" : "the time, the condition and shifted copies")
+        + " of the signals, the recorded neurons had no outgoing synapses"
+        + when(units.hiddenCount() == 0, ", so that the network was the GLM in spikes")
+        + ", and held-out single trials were scored in bits per spike, with the rates that the simulated currents implied";
   }
 
   private boolean isPooled() {

@@ -1,0 +1,30 @@
+package io.entrain.job;
+
+import io.entrain.config.ConfigException;
+import io.entrain.recordings.signal.SignalReader;
+import io.entrain.recordings.signal.SignalSource;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.SignalTrials;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives the simulated trials of a network other signals than the recorded ones. */
+final class NewSignals {
+  private NewSignals() {}
+
+  /** The directory with these signals in all trials. Its files stay as they are. {@code given}: the values of the option. */
+  static ExperimentDirectory in(ExperimentDirectory directory, List<String> given) {
+    if (given.isEmpty()) {
+      return directory;
+    }
+    Experiment experiment = Experiment.read(directory);
+    SignalTrials any = experiment.signalTrials().stream().findFirst().orElseThrow(
+        () -> new ConfigException("`signals`: the network has learned none; convert its recording with `signals`, and fit it again"));
+    List<Optional<float[]>> values =
+        SignalReader.ofOneTrial(given.stream().map(SignalSource::parse).toList(), any.inputs().code().layout());
+    Experiment changed = experiment.withTasks(task -> task.with(task.signals().orElseThrow().with(values)));
+    return new ExperimentDirectory(
+        directory.path(), directory.loaded(), directory.plugins(), directory.visibilityTimeout(), () -> changed);
+  }
+}

@@ -1,0 +1,244 @@
+package io.entrain.job.fit;
+
+import io.entrain.attributes.NeuronRole;
+import io.entrain.comparison.RecordingFile;
+import io.entrain.comparison.SessionTrials;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.config.SynapticCurrent;
+import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.RangeView;
+import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.fit.data.RateTable;
+import io.entrain.fit.glm.SignalModel;
+import io.entrain.fit.glm.SignalTrial;
+import io.entrain.fit.network.Estimates;
+import io.entrain.fit.signals.RateCurve;
+import io.entrain.fit.signals.SignalScore;
+import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.SignalLayout;
+import io.entrain.recordings.TrialSignals;
+import io.entrain.training.TestedNetwork;
+import io.entrain.training.TrialBatch;
+import io.entrain.training.experiment.ChoosableNeurons;
+import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.SignalFeatures;
+import io.entrain.training.experiment.SynapseCut;
+import io.entrain.training.experiment.TaskTables;
+import io.entrain.training.experiment.TransferFunctions;
+import io.entrain.training.metrics.CurrentMeter;
+import io.entrain.training.metrics.InputBalance;
+import io.entrain.training.metrics.RecordedUnits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Scores a network in the held-out trials, each with its own signals. A mean of simulated spikes would need a thousand repetitions of each
+ * trial before its noise hid no gain. So the rate of a recorded neuron is that which its transfer function gives for its simulated current.
+ */
+final class SignalScoring {
+  private static final String STREAM = "signals";
+
+  /** Hidden neurons make the currents noisy, so each trial is repeated, as often as this number of simulated neuron seconds allows. */
+  private static final double NEURON_SECONDS = 1.5e6;
+  private static final int MIN_REPETITIONS = 4;
+  private static final int MAX_REPETITIONS = 32;
+  private static final int FEWER_WITHOUT_RECURRENCE = 4;
+
+  /** This share of a predicted rate is the mean one, so that a single spike cannot cost without limit. */
+  private static final double FLOOR = 0.01;
+
+  /** So many trials have their inputs in memory at once. */
+  private static final int BATCH = 32;
+
+  /** A held-out trial, and the neurons of its session. */
+  private record HeldOut(SignalTrial trial, int[] neurons) {}
+
+  private final TestedNetwork network;
+  private final ExperimentFiles files;
+  private final ExperimentConfig config;
+  private final Timing timing;
+  private final List<HeldOut> trials = new ArrayList<>();
+  private final double[] meanRatesHz;
+  private final List<RateCurve> curves;
+  private final ProgressListener progress;
+
+  /** The spikes of each neuron in the simulated trials of the intact network, per ms. */
+  private final double[] ratesPerMs;
+
+  private SignalScoring(
+      TestedNetwork network, ExperimentFiles files, Estimates estimates, RecordingFile recording, ProgressListener progress) {
+    this.network = network;
+    this.files = files;
+    this.progress = progress;
+    config = network.experiment().config();
+    timing = recording.session().timing();
+    int fold = estimates.training().heldOutFold();
+    TrialSignals signals = estimates.training().signals();
+    for (SessionTrials session : recording.trials(fold)) {
+      SignalTrial.of(recording.session(), session.part(), signals, session.inFold(fold), each -> each == fold)
+          .forEach(trial -> trials.add(new HeldOut(trial, session.part().neurons())));
+    }
+    meanRatesHz = estimates.signals().meanRatesHz();
+    curves = Parallel.map(List.of(TransferFunctions.stored(files)).subList(0, meanRatesHz.length), RateCurve::new);
+    ratesPerMs = new double[RecordedUnits.of(config).allNeurons() + config.population().feedForward()];
+  }
+
+  /** {@code estimates}: those of a training set that has left out a fold. */
+  static SignalScore score(
+      TestedNetwork network, ExperimentFiles files, Estimates estimates, RecordingFile recording, ProgressListener progress) {
+    return new SignalScoring(network, files, estimates, recording, progress).score(estimates);
+  }
+
+  private SignalScore score(Estimates estimates) {
+    SignalModel model = estimates.signals();
+    double spikes = trials.stream().flatMapToDouble(each -> Arrays.stream(Vectors.defined(counts(each)))).sum();
+    double[] psth = Vectors.divided(bestPsth(estimates), spikes);
+    double[] glm = Vectors.divided(bits(trial -> ratesHz(model, trial, trial.task())), spikes);
+    double[] intact = Vectors.divided(simulate(network, true), spikes);
+    Double cut = RecordedUnits.of(config).hiddenCount() == 0 ? null : Vectors.sum(simulate(withoutRecurrence(), false)) / spikes;
+    List<SignalLayout.Signal> signals = model.copies().layout().signals();
+    return new SignalScore(
+        trials.size(), 1000 * timing.binWidthS(), Vectors.sum(psth), Vectors.sum(glm), Vectors.sum(intact), cut, difference(glm, psth),
+        difference(intact, psth), difference(intact, glm), signals.stream().map(SignalLayout.Signal::name).toList(),
+        model.copies().features().stream().filter(each -> each.aheadS() > 0).map(SignalFeatures::signal).distinct()
+            .map(signal -> signals.get(signal).name()).toList());
+  }
+
+  private static SignalScore.Difference difference(double[] first, double[] second) {
+    double[] differences = Vectors.difference(first, second);
+    return new SignalScore.Difference(
+        Vectors.sum(differences), Math.sqrt(Vectors.scatter(differences) * differences.length / (differences.length - 1)));
+  }
+
+  /** The denoised PSTH of a fit, the GLM without signals, or their mean. Choosing among them in these trials favours the baseline. */
+  private double[] bestPsth(Estimates estimates) {
+    RateTable table = estimates.rates().table();
+    SignalModel withoutSignals = new SignalModel(estimates.training(), false);
+    SignalTrial any = trials.getFirst().trial;
+    List<double[][]> smoothed = Parallel.map(table.conditions(), task -> ratesHz(withoutSignals, any, task));
+    return Stream.of(0.0, 0.5, 1.0).map(share -> {
+      RateTable mixed =
+          table.withValues((task, bin, unit) -> share * smoothed.get(task)[bin][unit] + (1 - share) * table.hz(task, bin, unit));
+      List<double[][]> ofTasks = Parallel.map(table.conditions(), task -> mixed.condition(task).toMatrix());
+      return bits(trial -> ofTasks.get(trial.task()));
+    }).max(Comparator.comparingDouble(Vectors::sum)).orElseThrow();
+  }
+
+  private double[][] ratesHz(SignalModel model, SignalTrial trial, int task) {
+    double[][] rates = model.logRates(trial, task, SignalModel.centresS(timing));
+    Arrays.stream(rates).forEach(bin -> Arrays.setAll(bin, unit -> StrictMath.exp(bin[unit])));
+    return rates;
+  }
+
+  private double[] counts(HeldOut heldOut) {
+    return heldOut.trial.counts(timing, 0, heldOut.neurons.length, heldOut.neurons.length);
+  }
+
+  /** The bits of each trial. {@code ratesHz}: the prediction, {@code [bin][neuron]}. */
+  private double[] bits(Function<SignalTrial, double[][]> ratesHz) {
+    return Parallel.map(trials, each -> bits(each, ratesHz.apply(each.trial))).stream().mapToDouble(Double::doubleValue).toArray();
+  }
+
+  private double bits(HeldOut heldOut, double[][] ratesHz) {
+    double[] counts = counts(heldOut);
+    double nats = 0;
+    for (int i = 0; i < counts.length; i++) {
+      int neuron = heldOut.neurons[i % heldOut.neurons.length];
+      double meanHz = meanRatesHz[neuron];
+      double rateHz = (1 - FLOOR) * Math.max(0, ratesHz[i / heldOut.neurons.length][neuron]) + FLOOR * meanHz;
+      if (!Double.isNaN(counts[i])) {
+        nats += (counts[i] == 0 ? 0 : counts[i] * StrictMath.log(rateHz / meanHz)) - (rateHz - meanHz) * timing.binWidthS();
+      }
+    }
+    return nats / StrictMath.log(2);
+  }
+
+  /** Each hidden neuron gets the mean of the current that it has lost from the tonic input, so that it stays as active. */
+  private TestedNetwork withoutRecurrence() {
+    RecordedUnits units = RecordedUnits.of(config);
+    InputBalance lost = network.balancesAt(List.of(ratesPerMs)).getFirst();
+    double tonicPerMs = network.experiment().tasks().getFirst().feedForwardRates().get(0, config.population().feedForward() - 1) / 1000;
+    double[] tonicWeights =
+        Vectors.of(units.allNeurons(), i -> units.isHidden(i) ? (lost.excitation()[i] + lost.inhibition()[i]) / tonicPerMs : 0);
+    ChoosableNeurons neurons = new ChoosableNeurons(NeuronAttributes.read(files.path(""), units.allNeurons()), config.population());
+    String amongHidden = "from.%1$s == '%2$s' && to.%1$s == '%2$s'".formatted(NeuronRole.COLUMN, NeuronRole.HIDDEN);
+    return network.without(new SynapseCut(amongHidden, neurons, tonicWeights));
+  }
+
+  /** The bits of each trial. */
+  private double[] simulate(TestedNetwork simulated, boolean intact) {
+    int fewer = intact ? 1 : FEWER_WITHOUT_RECURRENCE;
+    TimeConfig time = config.time();
+    double affordable = RecordedUnits.of(config).hiddenCount() == 0
+        ? 0
+        : NEURON_SECONDS / trials.size() / RecordedUnits.of(config).allNeurons() / (time.trainTimeMs() / 1000);
+    int repetitions = Math.clamp((long) (Math.min(affordable, MAX_REPETITIONS) / fewer), MIN_REPETITIONS, MAX_REPETITIONS);
+    double[] bits = new double[trials.size()];
+    for (int first = 0; first < trials.size(); first += BATCH) {
+      progress.advanced("held-out trials", first, trials.size());
+      List<HeldOut> batch = trials.subList(first, Math.min(trials.size(), first + BATCH));
+      TestedNetwork shown = simulated.withTasks(Parallel.map(batch, each -> {
+        TaskTables means = network.experiment().tasks().get(each.trial.task());
+        return means.signals().orElseThrow().inTrial(means, each.trial.signals().values());
+      }));
+      double[][][] ratesHz = new double[batch.size()][timing.rows()][curves.size()];
+      TrialBatch repeated = TrialBatch.of(STREAM + " " + first, false, repetitions, batch.size());
+      shown.run(repeated, shown.meter(CurrentMeter.Request.NONE), (index, _, simulation) -> {
+        ImpliedRates observer = new ImpliedRates(index % batch.size());
+        observer.counts = simulation.apply(_ -> observer).counts();
+        return observer;
+      }, done -> {
+        for (int bin = 0; bin < timing.rows(); bin++) {
+          Vectors.addScaled(ratesHz[done.trial][bin], done.sumsHz[bin], 1.0 / repetitions / done.samples[bin]);
+        }
+        for (int neuron = 0; intact && neuron < done.counts.length; neuron++) {
+          ratesPerMs[neuron] += done.counts[neuron] / time.trainTimeMs() / repetitions / trials.size();
+        }
+        done.sumsHz = new double[0][];
+      });
+      for (int i = 0; i < batch.size(); i++) {
+        bits[first + i] = bits(batch.get(i), ratesHz[i]);
+      }
+    }
+    return bits;
+  }
+
+  /** Sums the rates that the currents of the recorded neurons imply, at several times in each bin. */
+  private final class ImpliedRates implements TrialObserver.RangeObserver {
+    private final int trial;
+    private final TimeConfig time = config.time();
+    private final int period = Math.max(1, (int) (1000 * Math.min(SignalLayout.STEP_S, timing.binWidthS()) / time.dtMs()));
+    private final double[] currents = new double[RecordedUnits.of(config).allNeurons()];
+    private final double[] external = network.experiment().model().constants().synapses().externalInput();
+    private final int[] samples = new int[timing.rows()];
+    private double[][] sumsHz = new double[timing.rows()][curves.size()];
+    private int[] counts = {};
+
+    ImpliedRates(int trial) {
+      this.trial = trial;
+    }
+
+    @Override
+    public boolean observes(int step) {
+      return step >= time.stimOffStep() && step < time.steps() && (step - time.stimOffStep()) % period == 0;
+    }
+
+    @Override
+    public void stepped(int step, RangeView view) {
+      int bin = (int) ((long) (step - time.stimOffStep()) * timing.rows() / (time.steps() - time.stimOffStep()));
+      samples[bin]++;
+      view.copyCurrents(SynapticCurrent.PLASTIC, currents);
+      for (int unit = 0; unit < curves.size(); unit++) {
+        sumsHz[bin][unit] += curves.get(unit).rateHz(currents[unit] + external[unit]);
+      }
+    }
+  }
+}
