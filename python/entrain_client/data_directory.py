@@ -1,5 +1,6 @@
 """Experiments in data directories on this machine."""
 
+import contextlib
 import csv
 import itertools
 import json
@@ -24,6 +25,7 @@ from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, Per
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
+from .signals import saved as saved_signals
 from .signatures import Unpack, takes
 from .spikes import Spikes
 from .synapses import Synapses
@@ -186,6 +188,7 @@ class Experiment:
         shift: Optional[Tuple[str, float]] = None,
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
+        signals: Any = None,
         **options: Any,
     ) -> Spikes:
         """Simulates independent trials of each condition with frozen weights, and returns the spikes of all neurons.
@@ -197,8 +200,11 @@ class Experiment:
         ``record``: neurons whose membrane potentials and synaptic currents the result has as ``intracellular``. ``record_every``: the time
         between their samples; by default, one step. Trials x times x neurons must not exceed 25 million.
 
-        :meth:`results` and :func:`compare` then use these trials. A fit keeps those that it has scored, with its score, its report and its
-        figures, unless ``restore`` is given.
+        ``signals``: ``{name: signal}``, in the forms of :func:`convert`, for one trial whose times count from the alignment event. All
+        trials get them in place of the recorded ones, and nothing is stored.
+
+        :meth:`results` and :func:`compare` otherwise use these trials. A fit keeps those that it has scored, with its score, its report
+        and its figures, unless ``restore`` is given.
 
         The other arguments are those of :meth:`perturb`, and give perturbed trials, whose ``effect`` has the verdicts. With the same seed,
         each has the noise of the unperturbed trial with its index. They replace no stored result. A spike has the time at which its step
@@ -214,7 +220,10 @@ class Experiment:
         options.update(arguments.sampling({"record": record, "record_every": record_every}, directory))
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         if "during" in options or any(value is not None for value in change.values()):
-            return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore})
+            return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore, "signals": signals})
+        if signals is not None:
+            with self._trial_folder(signals, {**options, "ntrials": trials, "seed": seed, "restore": restore, "spikes": "all"}) as folder:
+                return self._spikes(folder, hidden, record)
         scored = restore is None and all(
             (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
         folder = directory / stored.SIMULATED if scored else directory
@@ -222,7 +231,25 @@ class Experiment:
         command.run("test", directory, *command.options({**options, **given}))
         if scored:
             (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
-        results, aligned = TestResults(folder / "test.h5"), alignment.of(directory)
+        return self._spikes(folder, hidden, record)
+
+    def simulate_rates(self, trials: int = 100, *, signals: Any = None, seed: Optional[int] = None, **options: Any) -> Record:
+        """As :meth:`simulate`, but returns only the means of the trials: ``rates_hz`` (conditions, time, neurons), and ``times_s``."""
+        with self._trial_folder(signals, {**options, "ntrials": trials, "seed": seed, "mean_rates": True}) as folder:
+            with h5py.File(folder / "test.h5", "r") as source:
+                rates_hz = source["population/rate_model"][:]
+            return Record(rates_hz=rates_hz, times_s=TestResults(folder / "test.h5", alignment.of(self.directory)).times_s)
+
+    @contextlib.contextmanager
+    def _trial_folder(self, signals: Any, options: Mapping[str, object]) -> Iterator[Path]:
+        """A temporary folder with the files of a test."""
+        with folder_for_arguments() as folder:
+            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder)), "save_in": Path(folder, "trials")}
+            command.run("test", self._ready(), *command.options(given))
+            yield Path(folder, "trials")
+
+    def _spikes(self, folder: Path, hidden: bool, record: Neurons) -> Spikes:
+        results, aligned = TestResults(folder / "test.h5"), alignment.of(self.directory)
         spikes = Spikes(folder / "spikes.h5", aligned, results.times_ms[-1], results.learn_every_ms, hidden)
         spikes.intracellular = None if record is None else Intracellular(folder, aligned)
         return spikes
@@ -261,16 +288,18 @@ class Experiment:
 
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
-        others.
+        others. ``signals``, as for :meth:`simulate`, replace the recorded ones in both trials of each pair.
 
         ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
         checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare` and :meth:`PerturbationResults.spikes`. Other options
         are those of ``entrain perturb``.
         """
         given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, "cut": cut, **options}
-        with saved_perturbation(given, self._ready()) as passed:
+        with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
+            if passed["signals"] and not passed.get("save_in"):
+                passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
-        return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
+            return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
     def scan(
         self,

@@ -9,7 +9,7 @@ from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, T
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, sessions, units
+from . import alignment, arguments, command, sessions, signals, units
 from .command import EntrainError
 from .messages import folder_for_arguments
 from .synapses import Synapses
@@ -65,6 +65,7 @@ def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
             options["drive_pattern"] = file = Path(folder, f"{name}.npy")
             np.save(file, np.ascontiguousarray(arguments.array(name, pattern), float))
+        options["signals"] = signals.saved(options.get("signals"), Path(folder))
         if hasattr(table, "keys"):
             options["perturbations"] = sessions.save_columns(cast(Any, table), Path(folder, "perturbations.csv"))
         yield options

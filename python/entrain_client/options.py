@@ -173,6 +173,7 @@ class PerturbOptions(TypedDict, total=False):
     controls: Optional[int]
     perturbations: FileOrData
     seed: Optional[int]
+    signals: Union[Texts, Mapping[str, Any]]
     spikes: Optional[str]
     spikes_format: Optional[str]
     record: Neurons
@@ -198,8 +199,10 @@ class TestOptions(TypedDict, total=False):
     restore: Union[int, str, None]
     seed: Optional[int]
     independent: Optional[bool]
+    signals: Union[Texts, Mapping[str, Any]]
     spikes: Optional[str]
     spikes_format: Optional[str]
+    mean_rates: Optional[bool]
     record: Neurons
     record_every: Optional[Time]
     save_in: File
@@ -223,6 +226,7 @@ SWITCHES = {
     "keep_external_input",
     "keep_silence",
     "lower_targets",
+    "mean_rates",
     "no_couplings",
     "no_plot",
     "simultaneous",
@@ -322,6 +326,7 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "independent": ("independent", "boolean"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
+        "mean_rates": ("mean_rates", "boolean"),
         "record": ("record", "string"),
         "record_every": ("record_every", "string"),
         "no_plot": ("no_plot", "boolean"),

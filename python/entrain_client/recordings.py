@@ -21,6 +21,7 @@ from .recorded_counts import read_counts
 from .recorded_trials import RecordedTrials
 from .results import long_table
 from .sessions import Session, Trials, session_file, stimulations_file, trials_file
+from .signals import saved as saved_signals
 from .signatures import Unpack, takes
 from .spikes import Spikes
 from .tables import Tables, read_column, read_table
@@ -272,6 +273,15 @@ class FittedNetwork(Experiment):
         """
         return self._fit.get("ablation") if self._state("fit.json") == "current" else None
 
+    @property
+    def signal_score(self) -> Optional[Record]:
+        """Bits per spike in held-out single trials. None if the network has learned no signals, or if it was trained since.
+
+        It has the scores ``psth``, ``glm``, ``network`` and ``without_recurrence``, and the differences ``glm_gain``, ``network_gain`` and
+        ``network_minus_glm``, each with a ``value`` and an ``error``.
+        """
+        return self._fit.get("signals") if self._state("fit.json") == "current" else None
+
     def _state(self, file: str) -> str:
         """The state of a result. Warns unless it is current."""
         found = stored.state(self._ready(), file)
@@ -355,6 +365,7 @@ def convert(
     units: Union[Mapping[str, Any], Sequence[Any], None] = None,
     window: Union[str, Sequence[Time], None] = None,
     stimulations: Optional[Trials] = None,
+    signals: Any = None,
     bin: Optional[Time] = None,  # noqa: A002
     smooth: Optional[Time] = None,
     source_bin: Optional[Time] = None,
@@ -388,6 +399,10 @@ def convert(
     ``stimulations``: a file, a DataFrame or a mapping of columns that describes optogenetic trials, with ``name``, ``trials``, ``units``,
     ``from`` and ``to``, and perhaps ``direction`` (``"excite"`` or ``"inhibit"``) and ``intensity``.
 
+    ``signals``: inputs that differ between trials, as ``{name: signal}``. A signal is a column of the trials, a file, a table with a column
+    ``time``, a Ts, Tsd or TsdFrame, a vector with the times of events, an array (trials, bins, channels), or a pair of an array and the
+    time between its rows.
+
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 conditions, 125 bins from -0.5 s (session.h5)
     """
@@ -404,7 +419,7 @@ def convert(
             "trials": None if trials is None else trials_file(trials, Path(folder)), "window": arguments.window(window),
             "stimulations": None if stimulations is None else stimulations_file(stimulations, Path(folder)),
             "bin": arguments.time(bin), "source_bin": arguments.time(source_bin), "clock_offset": arguments.time(clock_offset),
-            "smooth": arguments.time(smooth), **passed,
+            "smooth": arguments.time(smooth), "signals": saved_signals(signals, Path(folder)), **passed,
         }  # fmt: skip
         files = [session_file(session, Path(folder), given, units=cast(Any, units))] if sessions is None else []
         (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))

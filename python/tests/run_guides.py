@@ -12,15 +12,15 @@ import h5py
 import numpy as np
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells")
+PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells", "signals")
 
 
 def text(page: str) -> str:
-    """The study is a section of the README of the package; the other pages are how-to guides."""
+    """The study is a section of the README of the package; the other pages are how-to guides, or a tutorial."""
     if page == "study":
         readme = (ROOT / "python/README.md").read_text(encoding="utf-8")
         return readme.split("\n## From a recording to a network\n")[1].split("\n## ")[0]
-    return (ROOT / f"docs/how-to/{page}.md").read_text(encoding="utf-8")
+    return (ROOT / "docs" / ("tutorials" if page == "signals" else "how-to") / f"{page}.md").read_text(encoding="utf-8")
 
 
 def code(page: str) -> str:

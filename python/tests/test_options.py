@@ -41,17 +41,18 @@ FITS = [
     Case(None, dict(seed=4, nloops=4, no_couplings=True, no_variability=True), dict(no_variability=None, variability=False)),
     Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True)),
 ]
+WITH_SIGNALS = Case(None, dict(seed=6, nloops=4))
 EMBEDDING = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5"
 PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
 SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
 RAMPS = np.linspace(0, 1, 5)[:, None] * [1, -0.5]
 CASES = {
-    "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:]],
+    "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:], WITH_SIGNALS],
     "cross-validate": [Case(None, {**FITS[0].flags, "seeds": 1}), *FITS[1:]],
     "test": [
         Case("trained", dict(ntrials=3, neurons="2:4", restore=2, seed=7, independent=True, format="svg"), dict(neurons=[1, 2, 3])),
-        Case("trained", dict(spikes="all", spikes_format="npz", no_plot=True, record="3,1", record_every="2ms"), SAMPLES),
+        Case("trained", dict(spikes="all", spikes_format="npz", mean_rates=True, no_plot=True, record="3,1", record_every="2ms"), SAMPLES),
     ],
     "perturb": [
         Case("fitted", dict(silence="1,2", ntrials=3, controls=2, format="svg", **PERIOD), dict(silence=[0, 1], **IN_PYTHON)),
@@ -109,6 +110,8 @@ def write_inputs() -> None:
     lights = dict(name=["blue"], trials=["light == 0"], units=["id < 3"], **{"from": ["0ms"], "to": ["200ms"]})
     entrain.convert(spikes, "session.h5", trials, align="cue", window=(-0.1, 0.3), by="side", folds=2, stimulations=lights)
     entrain.convert(spikes, "plain.h5", trials, align="cue", window=(-0.1, 0.3), by="side", folds=2)
+    hand = {"hand": (np.sin(times), 0.001)}
+    entrain.convert(spikes, "moving.h5", trials, align="cue", window=(-0.1, 0.3), by="side", folds=2, signals=hand)
     with h5py.File("tables.h5", "w") as file:
         file.update(currents=random.random((2, 12, 32)), rates=5 + 10 * random.random((12, 32)), inputs=10 * random.random((12, 4)))
         file["columns"] = np.arange(32)[::-1]
@@ -149,6 +152,8 @@ class CoverageTest(unittest.TestCase):
 
 
 def _source(kind: str, case: Case) -> str:
+    if case is WITH_SIGNALS:
+        return "moving.h5"
     return "session.h5" if kind != "embed" else "tables.h5" if "bin" in case.flags else "plain.h5"
 
 
@@ -231,7 +236,7 @@ class OptionsTest(unittest.TestCase):
         given = self.keywords(kind, case)
         if kind in ("fit", "cross-validate"):
             submit: Any = self.cluster.submit_fit if kind == "fit" else self.cluster.submit_cross_validation
-            job = submit(directory, "session.h5", **given)
+            job = submit(directory, _source(kind, case), **given)
         elif kind == "embed":
             job = self.cluster.submit_embed(directory, _source(kind, case), **given)
         elif kind == "train":

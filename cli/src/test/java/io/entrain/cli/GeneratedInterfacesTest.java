@@ -106,6 +106,7 @@ class GeneratedInterfacesTest {
       case "restore" -> "Union[int, str, None]";
       case "excitatory", "train_only", "hold_out_neurons", "record" -> "Neurons";
       case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map" -> "FileOrData";
+      case "signals" -> "Union[Texts, Mapping[str, Any]]";
       case "sigma" -> "Union[float, FileOrData]";
       case "wiring", "static_wiring" -> "Wiring";
       case "record_every" -> "Optional[Time]";

@@ -75,7 +75,7 @@ class PythonClientIT {
         "ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION, "PYTHONPATH", folder.resolve("python") + ":" + TESTS);
     String output = run(
         environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
-        "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding");
+        "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding", "test_signals");
     assertThat(output).endsWith("OK\n");
   }
 
@@ -117,7 +117,7 @@ class PythonClientIT {
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
     String tools = Interpreter.withTools();
     assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString()))
-        .contains("done: study", "done: sweeps", "done: connectomes", "done: embedding");
+        .contains("done: study", "done: sweeps", "done: connectomes", "done: embedding", "done: signals");
     assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
     run(
         Map.of("MYPYPATH", folder.resolve("python").toString()), tools, "-m", "mypy", "--strict", "--ignore-missing-imports",
