@@ -48,6 +48,7 @@
         <include>recordings/*.py</include>
         <include>recordings/results.csv</include>
         <include>recordings/pulses.csv</include>
+        <include>recordings/signals.csv</include>
         <include>recordings/light.csv</include>
         <include>validation/results.csv</include>
         <include>gpu.sh</include>
