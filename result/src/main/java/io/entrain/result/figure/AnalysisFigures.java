@@ -123,7 +123,7 @@ public final class AnalysisFigures {
 
   private static Panel eigenvalues(NetworkAnalysis analysis) {
     var eigenvalues = analysis.eigenvalues();
-    double radius = eigenvalues.isEmpty() ? 1 : MARGIN * eigenvalues.getFirst().magnitude();
+    double radius = eigenvalues.isEmpty() || eigenvalues.getFirst().magnitude() == 0 ? 1 : MARGIN * eigenvalues.getFirst().magnitude();
     Series points = Series.points(
         "", Colours.BLUE, eigenvalues.stream().mapToDouble(each -> each.real()).toArray(),
         eigenvalues.stream().mapToDouble(each -> each.imaginary()).toArray());
