@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** Moves a queued run. */
 @Command(
     name = "priority",
-    description = {"Move a queued run.", "Runs with a higher priority are trained first; those with the same, in the order of submission."},
+    description = {"Move a queued run.", "Runs with a higher priority are trained first; at the same one, their owners take turns."},
     exitCodeList = "1:no such run, or it is not queued",
     footer = "  entrain priority my-data --set 5")
 public final class PriorityCommand extends ClientCommand {
