@@ -7,7 +7,7 @@ import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.SignalTrials;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /** Gives the simulated trials of a network other signals than the recorded ones. */
 final class NewSignals {
@@ -21,7 +21,7 @@ final class NewSignals {
     Experiment experiment = Experiment.read(directory);
     SignalTrials any = experiment.signalTrials().stream().findFirst().orElseThrow(
         () -> new ConfigException("`signals`: the network has learned none; convert its recording with `signals`, and fit it again"));
-    List<Optional<float[]>> values =
+    Map<Integer, float[]> values =
         SignalReader.ofOneTrial(given.stream().map(SignalSource::parse).toList(), any.inputs().code().layout());
     Experiment changed = experiment.withTasks(task -> task.with(task.signals().orElseThrow().with(values)));
     return new ExperimentDirectory(

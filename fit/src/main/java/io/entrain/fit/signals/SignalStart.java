@@ -28,6 +28,7 @@ import io.entrain.training.plugin.PluginLoader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -143,7 +144,7 @@ public final class SignalStart {
     return usual.with(inputs.replace(usual.feedForwardRates(), ratesHz)).withTargets(meanTargets).with(
         new SignalTrials(
             inputs, task, draft.network().tasks().size(), trials.stream().map(trial -> trial.signals().values()).toList(), ofTrials,
-            List.of()));
+            Map.of()));
   }
 
   private interface Formula {

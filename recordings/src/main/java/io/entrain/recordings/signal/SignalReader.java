@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Reads the signals that a user names: those of all trials of a recording, or new ones for a single trial. */
@@ -105,13 +106,13 @@ public final class SignalReader {
     }
   }
 
-  /** Reads other values of the signals of a recording, for one trial. Returns those of each signal; empty for those that are not given. */
-  public static List<Optional<float[]>> ofOneTrial(List<SignalSource> sources, SignalLayout layout) {
+  /** Reads other values of the signals of a recording, for one trial. Returns them by the index of their signal. */
+  public static Map<Integer, float[]> ofOneTrial(List<SignalSource> sources, SignalLayout layout) {
     requireDistinctNames(sources);
     SignalWindows window =
         new SignalWindows(AttributeTable.ofRows(1).withConstant("zero", "0"), new double[] {1}, "zero", layout.timing(), new int[1]);
     List<String> names = layout.signals().stream().map(Signal::name).toList();
-    List<Optional<float[]>> values = new ArrayList<>(names.stream().map(_ -> Optional.<float[]>empty()).toList());
+    Map<Integer, float[]> values = new TreeMap<>();
     for (SignalSource source : sources) {
       int index = names.indexOf(source.name());
       if (index < 0 || source.file().isEmpty()) {
@@ -120,7 +121,7 @@ public final class SignalReader {
                 + SafeText.list(names, MAX_CHANNELS, SafeText::printable));
       }
       Signal learned = layout.signals().get(index);
-      values.set(index, Optional.of(inOrderOf(learned, read(source, source.file().get(), window, Optional.of(learned.events())), source)));
+      values.put(index, inOrderOf(learned, read(source, source.file().get(), window, Optional.of(learned.events())), source));
     }
     return values;
   }

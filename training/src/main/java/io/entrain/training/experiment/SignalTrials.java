@@ -14,7 +14,7 @@ import io.entrain.training.checkpoint.ExperimentDigest;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
  * of the task itself are only their means. Logs, figures and checkpoints thus have a part for each task, however many trials there are.
  *
  * @param tasks the number of all tasks, which take turns
- * @param given values for all trials in place of the recorded ones, for each signal; empty if there are none
+ * @param given values for all trials in place of the recorded ones, by the index of their signal
  */
 public record SignalTrials(
-    SignalInputs inputs, int task, int tasks, List<float[]> signals, List<NeuronTable> targets, List<Optional<float[]>> given) {
+    SignalInputs inputs, int task, int tasks, List<float[]> signals, List<NeuronTable> targets, Map<Integer, float[]> given) {
 
   private static final String TARGETS = "utarg";
   private static final String CODE = "code";
@@ -44,19 +44,14 @@ public record SignalTrials(
 
   private float[] withGiven(float[] recorded) {
     float[] trial = recorded.clone();
-    for (int signal = 0; signal < given.size(); signal++) {
-      if (given.get(signal).isPresent()) {
-        inputs.code().layout().put(signal, given.get(signal).get(), trial);
-      }
-    }
+    given.forEach((signal, values) -> inputs.code().layout().put(signal, values, trial));
     return trial;
   }
 
   /** The same with other values of some signals. They are no part of the digest, since the network stays the same. */
-  public SignalTrials with(List<Optional<float[]>> others) {
+  public SignalTrials with(Map<Integer, float[]> others) {
     SignalTrials changed = new SignalTrials(inputs, task, tasks, signals, targets, others);
-    IntStream.range(0, others.size()).filter(signal -> others.get(signal).isPresent())
-        .forEach(signal -> inputs.code().requireKnown(signal, changed.withGiven(signals.getFirst())));
+    others.keySet().forEach(signal -> inputs.code().requireKnown(signal, changed.withGiven(signals.getFirst())));
     return changed;
   }
 
@@ -95,7 +90,7 @@ public record SignalTrials(
         }
         return new SignalTrials(
             inputs, task, tasks, IntStream.of(own).mapToObj(all.values()::get).toList(), IntStream.of(own).mapToObj(targets::get).toList(),
-            List.of());
+            Map.of());
       }).toList();
     }
   }
