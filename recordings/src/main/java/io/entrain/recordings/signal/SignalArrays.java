@@ -6,7 +6,6 @@ import io.entrain.files.SafeText;
 import io.entrain.hdf5.Shapes;
 import io.entrain.recordings.SignalLayout.Signal;
 import io.entrain.recordings.session.Meaning;
-import io.entrain.recordings.session.Spelling;
 import io.entrain.recordings.session.storage.ArrayFile;
 import io.entrain.recordings.session.storage.NamedArray;
 import io.entrain.recordings.session.storage.TimeScale;
@@ -99,8 +98,7 @@ final class SignalArrays {
   }
 
   private static double[] seconds(NamedArray times, double[] stored) {
-    double stated = TimeScale.unit(times);
-    double unitS = Double.isNaN(stated) ? Spelling.secondsPerUnit(times.last(), 1) : stated;
+    double unitS = TimeScale.secondsPerUnit(times, 1);
     return Arrays.stream(stored).map(time -> unitS * time).toArray();
   }
 

@@ -2,7 +2,6 @@ package io.entrain.recordings.session.bins;
 
 import io.entrain.recordings.session.Meaning;
 import io.entrain.recordings.session.Segments;
-import io.entrain.recordings.session.Spelling;
 import io.entrain.recordings.session.reading.BinTimes;
 import io.entrain.recordings.session.reading.ReadingLog;
 import io.entrain.recordings.session.reading.ReadingOptions;
@@ -49,12 +48,9 @@ public record StoredTimeAxis(NamedArray array) {
   /** The time from the first bin to the last one, s. */
   public double spanS(ReadingOptions options) throws IOException {
     double[] times = array.numbers();
-    return isStart() ? Double.POSITIVE_INFINITY : (times[times.length - 1] - times[0]) * secondsPerUnit(options);
-  }
-
-  private double secondsPerUnit(ReadingOptions options) {
-    double stated = TimeScale.unit(array);
-    return Double.isNaN(stated) ? Spelling.secondsPerUnit(array.last(), options.secondsPerUnit()) : stated;
+    return isStart()
+        ? Double.POSITIVE_INFINITY
+        : (times[times.length - 1] - times[0]) * TimeScale.secondsPerUnit(array, options.secondsPerUnit());
   }
 
   /**
@@ -63,7 +59,7 @@ public record StoredTimeAxis(NamedArray array) {
    * @param centres whether the format says that the times are those of the centres of the bins
    */
   public Optional<BinTimes> read(int bins, boolean centres, ReadingOptions options, ReadingLog log) throws IOException {
-    double unit = secondsPerUnit(options);
+    double unit = TimeScale.secondsPerUnit(array, options.secondsPerUnit());
     double[] times = Arrays.stream(array.numbers()).limit(bins).map(time -> time * unit).toArray();
     BinTimes stored = isStart()
         ? new BinTimes(1 / array.file().numberAttribute(array.name(), "rate"), Segments.from(times[0]))

@@ -24,6 +24,12 @@ public final class TimeScale {
     return array.file().unit(array.name()).map(unit -> Spelling.unitOfTime(unit).orElse(Double.NaN)).orElse(Double.NaN);
   }
 
+  /** The unit that the file or else the name of an array gives for its times, s. */
+  public static double secondsPerUnit(NamedArray array, double otherwise) {
+    double stated = unit(array);
+    return Double.isNaN(stated) ? Spelling.secondsPerUnit(array.last(), otherwise) : stated;
+  }
+
   /**
    * The options with the unit of spike times: the one that the user gives as a sampling rate, or the file for the array, or its name; or
    * samples, if the file has a sampling rate and the times are whole numbers.
