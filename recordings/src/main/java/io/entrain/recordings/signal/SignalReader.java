@@ -5,6 +5,7 @@ import io.entrain.attributes.Indices;
 import io.entrain.attributes.TableFiles;
 import io.entrain.config.ConfigException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.JsonFields;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
@@ -19,9 +20,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -39,9 +42,9 @@ public final class SignalReader {
    */
   public static TrialSignals ofRecording(List<SignalSource> sources, Session recording, Map<String, Path> ownFiles) {
     AttributeTable table = recording.trials();
-    Path origin = Path.of("the recording");
+    JsonFields settings = recording.settings(Path.of("the recording"));
     SignalWindows windows = new SignalWindows(
-        table, TrialEvents.secondsPerUnit(table, recording.settings(origin)), recording.settings(origin).text(TrialEvents.ALIGNMENT),
+        table, TrialEvents.secondsPerUnit(table, settings), settings.text(TrialEvents.ALIGNMENT),
         recording.timing(), Indices.where(table.rows(), trial -> table.number(ConvertedRecording.TASK, trial) > 0));
     requireDistinctNames(sources);
     List<SignalWindows.Cut> cuts = sources.stream().map(
@@ -75,8 +78,8 @@ public final class SignalReader {
   }
 
   private static SignalWindows.Cut ofOwnFiles(SignalSource source, SignalWindows windows, Map<String, Path> ownFiles) {
-    List<float[]> values = Arrays.asList(new float[windows.used().length][]);
-    List<Signal> found = new ArrayList<>();
+    Map<Integer, float[]> ofTrials = new TreeMap<>();
+    Set<Signal> found = new HashSet<>();
     for (String session : Arrays.stream(windows.used()).mapToObj(windows::session).distinct().toList()) {
       Path file = ownFiles.getOrDefault(session, ownFiles.get(""));
       if (file == null || TableFiles.isTable(file) || !Files.isRegularFile(file)) {
@@ -87,13 +90,13 @@ public final class SignalReader {
           read(
               source, file, new SignalWindows(windows.table(), windows.unitsS(), windows.alignment(), windows.timing(), own),
               Optional.empty());
-      IntStream.range(0, own.length).forEach(i -> values.set(Arrays.binarySearch(windows.used(), own[i]), cut.values().get(i)));
+      IntStream.range(0, own.length).forEach(i -> ofTrials.put(own[i], cut.values().get(i)));
       found.add(cut.signal());
     }
-    if (found.stream().distinct().count() > 1) {
+    if (found.size() > 1) {
       throw source.refusal("must have the same channels in all sessions");
     }
-    return new SignalWindows.Cut(found.getFirst(), values);
+    return new SignalWindows.Cut(found.iterator().next(), List.copyOf(ofTrials.values()));
   }
 
   private static SignalWindows.Cut read(SignalSource source, Path file, SignalWindows windows, Optional<Boolean> events) {

@@ -56,10 +56,11 @@ final class SignalTable {
     List<String> kinds = events && !columns.isEmpty() ? table.texts(columns.getFirst()) : List.of();
     List<String> channels = !events ? columns : kinds.isEmpty() ? List.of(source.name()) : kinds.stream().distinct().sorted().toList();
     SignalReader.requireFewChannels(source, channels.size());
-    channels.stream().filter(name -> events && channels.stream().filter(other -> EqualValues.areEqual(name, other)).count() > 1).findFirst()
-        .ifPresent(name -> {
-          throw source.refusal("spells the kind " + SafeText.quoted(name) + " in two ways; use one spelling, or clearly different names");
-        });
+    for (String name : channels) {
+      if (events && channels.stream().filter(other -> EqualValues.areEqual(name, other)).count() > 1) {
+        throw source.refusal("spells the kind " + SafeText.quoted(name) + " in two ways; use one spelling, or clearly different names");
+      }
+    }
     List<double[]> values = channels.stream()
         .map(name -> events ? Vectors.of(table.rows(), row -> kinds.isEmpty() || kinds.get(row).equals(name) ? 1 : 0) : numbers(name))
         .toList();
@@ -81,9 +82,11 @@ final class SignalTable {
           .filter(name -> table.rows() == 0 || !table.texts(name).stream().allMatch(String::isBlank)).toList();
     }
     List<String> named = Stream.of(source.part().split(",")).map(String::strip).toList();
-    named.stream().filter(name -> !table.has(name)).findFirst().ifPresent(name -> {
-      throw source.refusal("its table has no column " + SafeText.quoted(name) + ", only " + String.join(", ", table.columns()));
-    });
+    for (String name : named) {
+      if (!table.has(name)) {
+        throw source.refusal("its table has no column " + SafeText.quoted(name) + ", only " + String.join(", ", table.columns()));
+      }
+    }
     return named.stream().filter(name -> !name.equalsIgnoreCase(time)).toList();
   }
 
