@@ -41,6 +41,14 @@ public final class CholeskyInverse {
     return true;
   }
 
+  /** The whole inverse of a matrix that a ridge penalty has made positive definite. The matrix is overwritten. */
+  public static double[][] ofPenalised(double[][] matrix) {
+    if (!invert(matrix)) {
+      throw new IllegalStateException("a ridge penalty makes a matrix positive definite");
+    }
+    return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
+  }
+
   private static boolean invertSmall(double[][] matrix) {
     int n = matrix.length;
     DMatrixRMaj inverse = new DMatrixRMaj(n, n);

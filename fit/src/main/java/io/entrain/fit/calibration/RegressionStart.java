@@ -2,7 +2,6 @@ package io.entrain.fit.calibration;
 
 import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.engine.linalg.CholeskyInverse;
-import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NetworkModel;
@@ -93,10 +92,7 @@ final class RegressionStart {
     for (int i = 0; i < inputs; i++) {
       matrix[i][i] += Math.max(ridge, MIN_RIDGE * squares / samples.size());
     }
-    if (!CholeskyInverse.invert(matrix)) {
-      throw new IllegalStateException("a ridge penalty makes the normal equations positive definite");
-    }
-    return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
+    return CholeskyInverse.ofPenalised(matrix);
   }
 
   /** Adds what is lacking to the feed-forward weights of a network. With couplings, {@code inputPenalty} then protects them. */

@@ -1,7 +1,6 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.engine.linalg.CholeskyInverse;
-import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
@@ -31,15 +30,8 @@ public final class RidgeRegression {
     double[][] columns = CommonOps_DDRM.transpose(new DMatrixRMaj(samples), null).get2DData();
     double[][] kernel = Parallel.map(count, row -> combination(columns, scaled[row])).toArray(double[][]::new);
     IntStream.range(0, count).forEach(row -> kernel[row][row]++);
-    inverse = invert(kernel);
+    inverse = CholeskyInverse.ofPenalised(kernel);
     gains = Parallel.map(count, row -> combination(scaled, inverse[row])).toArray(double[][]::new);
-  }
-
-  private static double[][] invert(double[][] matrix) {
-    if (!CholeskyInverse.invert(matrix)) {
-      throw new IllegalStateException("a ridge penalty makes the kernel matrix positive definite");
-    }
-    return SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values();
   }
 
   /** The regression that ignores some samples. It replaces their targets by the predictions of the other samples. */
@@ -48,8 +40,8 @@ public final class RidgeRegression {
       return this::weights;
     }
     double[][] block =
-        invert(
-            Arrays.stream(ignored).mapToObj(i -> Arrays.stream(ignored).mapToDouble(j -> inverse[i][j]).toArray())
+        CholeskyInverse.ofPenalised(
+            Arrays.stream(ignored).mapToObj(i -> Vectors.select(inverse[i], ignored))
                 .toArray(double[][]::new));
     return target -> {
       double[] residuals = combination(block, Arrays.stream(ignored).mapToDouble(i -> Vectors.dot(inverse[i], target)).toArray());

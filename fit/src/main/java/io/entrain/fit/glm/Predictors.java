@@ -1,7 +1,6 @@
 package io.entrain.fit.glm;
 
 import io.entrain.engine.linalg.CholeskyInverse;
-import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.SparseProductKernel;
 import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
@@ -57,10 +56,7 @@ public final class Predictors {
   public static Predictors inverse(double[][] gram, double[] penalties) {
     double[][] matrix = Arrays.stream(gram).map(double[]::clone).toArray(double[][]::new);
     IntStream.range(0, matrix.length).forEach(row -> matrix[row][row] += penalties[row]);
-    if (!CholeskyInverse.invert(matrix)) {
-      throw new IllegalStateException("a ridge penalty makes a Gram matrix positive definite");
-    }
-    return of(SparseMatrix.dense(matrix).map((row, column, _) -> matrix[Math.max(row, column)][Math.min(row, column)]).values());
+    return of(CholeskyInverse.ofPenalised(matrix));
   }
 
   public int rows() {
