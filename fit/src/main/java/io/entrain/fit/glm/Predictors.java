@@ -2,6 +2,7 @@ package io.entrain.fit.glm;
 
 import io.entrain.engine.linalg.CholeskyInverse;
 import io.entrain.engine.linalg.SparseProductKernel;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
@@ -66,9 +67,7 @@ public final class Predictors {
   public Predictors transposed() {
     int[] starts = new int[columns + 1];
     Arrays.stream(indices).forEach(column -> starts[column + 1]++);
-    for (int column = 0; column < columns; column++) {
-      starts[column + 1] += starts[column];
-    }
+    Vectors.accumulate(starts);
     Predictors other = new Predictors(rows.length, starts, new int[indices.length], new double[values.length]);
     int[] next = starts.clone();
     for (int row : rows) {

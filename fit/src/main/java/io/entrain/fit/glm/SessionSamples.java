@@ -26,8 +26,8 @@ final class SessionSamples {
 
   final List<Block> blocks;
   final int size;
+  final int[] neurons;
   private final Timing timing;
-  private final int units;
 
   /** The mean count in a bin, {@code [tile][unit]}. */
   final List<double[]> means;
@@ -35,8 +35,8 @@ final class SessionSamples {
   /** X'X of each half. */
   final List<double[][]> grams;
 
-  SessionSamples(SignalCode code, List<SignalTrial> trials, int units) {
-    this.units = units;
+  SessionSamples(SignalCode code, List<SignalTrial> trials, int[] neurons) {
+    this.neurons = neurons;
     size = code.size();
     timing = code.layout().timing();
     double[] timesS = SignalModel.centresS(timing);
@@ -50,7 +50,7 @@ final class SessionSamples {
       return new Block(own, predictors, predictors.transposed());
     });
     grams = IntStream.range(0, 2).mapToObj(half -> Predictors.gram(half(half).stream().map(Block::transposed).toList(), size)).toList();
-    means = Parallel.map(Math.ceilDiv(units, TILE), this::meanCounts);
+    means = Parallel.map(Math.ceilDiv(neurons.length, TILE), this::meanCounts);
   }
 
   List<Block> half(int half) {
@@ -59,7 +59,8 @@ final class SessionSamples {
 
   /** The counts of the units of a tile; NaN where they were not observed. */
   double[] counts(Block block, int tile) {
-    double[][] ofTrials = block.trials.stream().map(trial -> trial.counts(timing, tile * TILE, TILE, units)).toArray(double[][]::new);
+    double[][] ofTrials =
+        block.trials.stream().map(trial -> trial.counts(timing, tile * TILE, TILE, neurons.length)).toArray(double[][]::new);
     return Vectors.concatenate(ofTrials, ofTrials.length);
   }
 

@@ -5,9 +5,9 @@ import static io.entrain.fit.glm.Predictors.TILE;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.ConvertedRecording.Timing;
-import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
@@ -27,31 +27,30 @@ public final class SignalModel {
 
   private static final int MIN_TRIALS = 8;
 
-  /** The weights and the mean counts of the units of a session, by tile. */
-  private record Units(int[] neurons, List<double[]> weights, List<double[]> means) {}
+  /** The weights of the units of a session, by tile. */
+  private record Units(int[] neurons, List<double[]> weights) {}
 
   private final SignalCode code;
   private final List<SignalTrial> trials;
   private final List<Units> sessions = new ArrayList<>();
   private final boolean[] ahead;
-  private final int neurons;
+  private final double[] meanRatesHz;
 
   /** Fits the regression. Without {@code withSignals}, it has only the time and the condition, and so is a smoothed PSTH. */
   public SignalModel(TrainingSet training, boolean withSignals) {
     Session recording = training.description();
     TrialSignals signals = training.signals();
-    List<SessionPart> parts = training.sessions().stream().map(session -> session.part()).toList();
-    List<List<SignalTrial>> ofSessions = training.sessions().stream()
+    List<TrainingTrials> recorded = training.sessions();
+    List<List<SignalTrial>> ofSessions = recorded.stream()
         .map(session -> SignalTrial.of(recording, session.part(), signals, session.read(), fold -> fold != training.heldOutFold()))
         .toList();
-    if (parts.isEmpty() || ofSessions.stream().anyMatch(own -> own.size() < MIN_TRIALS)) {
+    if (recorded.isEmpty() || ofSessions.stream().anyMatch(own -> own.size() < MIN_TRIALS)) {
       throw new ConfigException(training.path() + ": learning signals needs at least " + MIN_TRIALS + " training trials in each session");
     }
-    neurons = recording.neurons().rows();
     trials = ofSessions.stream().flatMap(List::stream).toList();
     code = FeatureChoice.of(signals.layout(), trials, recording.tasks().size()).select(each -> withSignals || each.kind() == Kind.TIME);
-    List<SessionSamples> samples =
-        IntStream.range(0, parts.size()).mapToObj(i -> new SessionSamples(code, ofSessions.get(i), parts.get(i).neurons().length)).toList();
+    List<SessionSamples> samples = IntStream.range(0, recorded.size())
+        .mapToObj(i -> new SessionSamples(code, ofSessions.get(i), recorded.get(i).part().neurons())).toList();
     PenaltySearch search = new PenaltySearch(code, samples);
     ahead = new boolean[signals.layout().signals().size()];
     double[] penalties = search.search();
@@ -59,8 +58,12 @@ public final class SignalModel {
       chooseAhead(search, penalties);
     }
     double[] chosen = search.ofFeatures(without(penalties, this::isLeftOut));
-    for (int i = 0; i < parts.size(); i++) {
-      sessions.add(new Units(parts.get(i).neurons(), PoissonRegression.solve(samples.get(i), chosen), samples.get(i).means));
+    meanRatesHz = new double[recording.neurons().rows()];
+    for (SessionSamples session : samples) {
+      sessions.add(new Units(session.neurons, PoissonRegression.solve(session, chosen)));
+      for (int unit = 0; unit < session.neurons.length; unit++) {
+        meanRatesHz[session.neurons[unit]] = session.means.get(unit / TILE)[unit % TILE] / code.layout().timing().binWidthS();
+      }
     }
   }
 
@@ -110,14 +113,15 @@ public final class SignalModel {
   /** The rates of all units at ascending times of a trial, {@code [time][unit]}, as natural logarithms of Hz. */
   public double[][] logRates(SignalTrial trial, int condition, double[] timesS) {
     Predictors predictors = Predictors.of(code.encode(trial.signals().values(), condition, timesS));
-    double[][] logRates = new double[timesS.length][neurons];
+    double[][] logRates = new double[timesS.length][meanRatesHz.length];
     for (Units units : sessions) {
       for (int tile = 0; tile < units.weights.size(); tile++) {
         double[] logFactors = predictors.times(units.weights.get(tile));
         for (int column = 0; column < Math.min(TILE, units.neurons.length - tile * TILE); column++) {
-          double logMean = StrictMath.log(units.means.get(tile)[column] / code.layout().timing().binWidthS());
+          int neuron = units.neurons[tile * TILE + column];
+          double logMean = StrictMath.log(meanRatesHz[neuron]);
           for (int time = 0; time < timesS.length; time++) {
-            logRates[time][units.neurons[tile * TILE + column]] = logMean + Math.min(MAX_LOG_FACTOR, logFactors[time * TILE + column]);
+            logRates[time][neuron] = logMean + Math.min(MAX_LOG_FACTOR, logFactors[time * TILE + column]);
           }
         }
       }
@@ -125,14 +129,8 @@ public final class SignalModel {
     return logRates;
   }
 
-  /** The mean rate of each unit in the training trials, Hz. */
+  /** The mean rate of each unit in the training trials, Hz. The array is not copied. */
   public double[] meanRatesHz() {
-    double[] ratesHz = new double[neurons];
-    for (Units units : sessions) {
-      for (int unit = 0; unit < units.neurons.length; unit++) {
-        ratesHz[units.neurons[unit]] = units.means.get(unit / TILE)[unit % TILE] / code.layout().timing().binWidthS();
-      }
-    }
-    return ratesHz;
+    return meanRatesHz;
   }
 }
