@@ -3,6 +3,7 @@ package io.entrain.network;
 import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Synapses in compressed rows: row {@code i} has the synapses {@code offsets[i] .. offsets[i+1]-1}. There is one row per neuron of {@code
@@ -25,6 +26,13 @@ public record SynapseTable(NeuronRange rows, int[] offsets, int[] partners, Real
 
   public static SynapseTable empty(NeuronRange rows, Precision precision) {
     return new SynapseTable(rows, new int[rows.size() + 1], new int[0], RealArray.allocate(precision, 0));
+  }
+
+  /** Gives each of the neurons from 0 on synapses from the same sources, with weights of 0. */
+  public static SynapseTable fromSources(int[] sources, int neurons, Precision precision) {
+    int[] offsets = IntStream.rangeClosed(0, neurons).map(neuron -> Math.multiplyExact(neuron, sources.length)).toArray();
+    int[] partners = IntStream.range(0, offsets[neurons]).map(synapse -> sources[synapse % sources.length]).toArray();
+    return new SynapseTable(new NeuronRange(0, neurons), offsets, partners, RealArray.allocate(precision, partners.length));
   }
 
   /** First synapse of a neuron of {@code rows}. */

@@ -1,8 +1,6 @@
 package io.entrain.fit.calibration;
 
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.parallel.Parallel;
-import io.entrain.network.NeuronTable;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.TaskTables;
 import java.util.List;
@@ -16,15 +14,7 @@ public interface TargetFormula {
   default Experiment applyTo(Experiment network) {
     List<TaskTables> tasks = Parallel.map(network.tasks().size(), condition -> {
       TaskTables task = network.tasks().get(condition);
-      RealArray[] rows = task.targets().rows().clone();
-      for (int bin = 0; bin < rows.length; bin++) {
-        double[] targets = new double[network.model().neurons()];
-        for (int neuron = 0; neuron < targets.length; neuron++) {
-          targets[neuron] = target(condition, bin, neuron);
-        }
-        rows[bin] = RealArray.copyOf(rows[bin].precision(), targets, targets.length);
-      }
-      return task.withTargets(new NeuronTable(task.targets().neurons(), rows));
+      return task.withTargets(task.targets().withValues((bin, neuron) -> target(condition, bin, neuron)));
     });
     return new Experiment(network.config(), network.model(), tasks);
   }

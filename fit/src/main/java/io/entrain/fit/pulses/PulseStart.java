@@ -1,7 +1,6 @@
 package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NetworkModel;
@@ -10,7 +9,6 @@ import io.entrain.fit.calibration.RidgeRegression;
 import io.entrain.fit.calibration.TargetFormula;
 import io.entrain.fit.data.RateTable;
 import io.entrain.input.TransferFunction;
-import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.Stimulation;
 import io.entrain.training.experiment.Experiment;
@@ -227,18 +225,13 @@ public final class PulseStart {
 
   /** Completes the draft, or a network with corrected targets. */
   public Experiment addTo(Experiment network) {
-    int neurons = model.neurons();
-    int[] offsets = new int[neurons + 1];
-    Arrays.setAll(offsets, neuron -> Math.multiplyExact(neuron, sources.length));
-    RealArray allWeights = RealArray.allocate(network.config().numerics().state(), offsets[neurons]);
-    SynapseTable plastic = new SynapseTable(new NeuronRange(0, neurons), offsets, new int[offsets[neurons]], allWeights);
-    Parallel.forEach(neurons, neuron -> {
+    SynapseTable plastic = SynapseTable.fromSources(sources, model.neurons(), network.config().numerics().state());
+    Parallel.forEach(model.neurons(), neuron -> {
       Solver solver = Objects.requireNonNull(solvers.get(stimulationsOf(neuron)));
       double[] targets = Vectors.of(samples.size(), row -> target(network, samples.get(row).condition, samples.get(row).bin, neuron));
       double[] weights = solver.regression.apply(targets);
-      System.arraycopy(sources, 0, plastic.partners(), offsets[neuron], sources.length);
       for (int i = 0; i < weights.length; i++) {
-        allWeights.set(offsets[neuron] + i, weights[i] + (neuron < firstHidden ? 0 : solver.inhibition[i]));
+        plastic.weights().set(plastic.begin(neuron) + i, weights[i] + (neuron < firstHidden ? 0 : solver.inhibition[i]));
       }
     });
     TargetFormula ofAllNeurons = (condition, bin, neuron) -> target(network, condition, bin, neuron);

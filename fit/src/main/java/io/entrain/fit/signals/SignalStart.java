@@ -5,7 +5,6 @@ import static io.entrain.fit.glm.Predictors.TILE;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.fit.calibration.Draft;
@@ -13,7 +12,6 @@ import io.entrain.fit.glm.Predictors;
 import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.glm.SignalTrial;
 import io.entrain.input.SignalNeurons;
-import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.experiment.ConstantsFactory;
@@ -147,15 +145,8 @@ public final class SignalStart {
             Map.of()));
   }
 
-  private interface Formula {
-    double at(int row, int neuron);
-  }
-
-  private NeuronTable table(Formula formula) {
-    RealArray[] rows = new RealArray[time.targetRows()];
-    Arrays
-        .setAll(rows, row -> RealArray.copyOf(config.numerics().state(), Vectors.of(neurons, neuron -> formula.at(row, neuron)), neurons));
-    return new NeuronTable(new NeuronRange(0, neurons), rows);
+  private NeuronTable table(NeuronTable.Formula formula) {
+    return NeuronTable.of(config.numerics().state(), time.targetRows(), neurons, formula);
   }
 
   private Samples samples(SignalTrial trial, int number, int stride) {
@@ -204,19 +195,17 @@ public final class SignalStart {
     double[] penalties = Vectors.of(sources.length, _ -> 1e-3);
     samples.forEach(trial -> Vectors.addScaled(penalties, trial.noise, 1));
     Predictors inverse = Predictors.inverse(Predictors.gram(samples.stream().map(Samples::traces).toList(), sources.length), penalties);
-    int[] offsets = IntStream.rangeClosed(0, neurons).map(neuron -> Math.multiplyExact(neuron, sources.length)).toArray();
-    int[] partners = IntStream.range(0, offsets[neurons]).map(synapse -> sources[synapse % sources.length]).toArray();
-    RealArray weights = RealArray.allocate(config.numerics().state(), partners.length);
+    SynapseTable plastic = SynapseTable.fromSources(sources, neurons, config.numerics().state());
     Parallel.forEach(Math.ceilDiv(neurons, TILE), tile -> {
       double[] correlations = new double[sources.length * TILE];
       samples.forEach(trial -> trial.traces.addProduct(trial.tiles.get(tile), correlations));
       double[] solution = inverse.times(correlations);
       for (int neuron = tile * TILE; neuron < Math.min(neurons, (tile + 1) * TILE); neuron++) {
         for (int source = 0; source < sources.length; source++) {
-          weights.set(offsets[neuron] + source, solution[source * TILE + neuron % TILE]);
+          plastic.weights().set(plastic.begin(neuron) + source, solution[source * TILE + neuron % TILE]);
         }
       }
     });
-    return new SynapseTable(new NeuronRange(0, neurons), offsets, partners, weights);
+    return plastic;
   }
 }

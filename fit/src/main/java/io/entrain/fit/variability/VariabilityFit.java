@@ -1,6 +1,5 @@
 package io.entrain.fit.variability;
 
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
@@ -197,11 +196,7 @@ public final class VariabilityFit {
 
   /** Replaces the targets of the first neurons. */
   private static NeuronTable withColumns(NeuronTable targets, List<double[]> columns) {
-    return new NeuronTable(targets.neurons(), IntStream.range(0, targets.rows().length).mapToObj(row -> {
-      double[] values =
-          Vectors.of(targets.neurons().size(), neuron -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
-      return RealArray.copyOf(targets.rows()[row].precision(), values, values.length);
-    }).toArray(RealArray[]::new));
+    return targets.withValues((row, neuron) -> neuron < columns.size() ? columns.get(neuron)[row] : targets.get(row, neuron));
   }
 
   /** The changes of the count of a neuron that the currents are to cause, for each factor. */

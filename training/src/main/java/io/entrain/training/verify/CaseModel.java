@@ -20,7 +20,6 @@ import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the network of a case, and the inputs of its trials, in a given precision. */
@@ -114,12 +113,7 @@ final class CaseModel {
   /** Returns the rows of one task from a table {@code [task][row][neuron]}, in the precision of the state. */
   private NeuronTable rows(double[] table, int task, int rows) {
     int n = inputs.neurons();
-    RealArray[] result = new RealArray[table.length == 0 ? 0 : rows];
-    for (int row = 0; row < result.length; row++) {
-      int from = (task * rows + row) * n;
-      result[row] = RealArray.copyOf(precision, Arrays.copyOfRange(table, from, from + n), n);
-    }
-    return new NeuronTable(new NeuronRange(0, n), result);
+    return NeuronTable.of(precision, table.length == 0 ? 0 : rows, n, (row, neuron) -> table[(task * rows + row) * n + neuron]);
   }
 
   private NeuronConstants constants() {
