@@ -60,7 +60,8 @@ public record FactorAnalysis(double[][] standardised) {
     DrawSequence draws = RandomStream.of(0, "shared-axes").sequence(0, 0);
     Arrays.setAll(axes, _ -> Arrays.stream(standardised).mapToDouble(_ -> draws.nextNormal()).toArray());
     for (int iteration = 0; iteration < ITERATIONS; iteration++) {
-      List<double[]> products = Parallel.map(count, k -> Vectors.dots(standardised, standardised.length, project(axes[k])));
+      List<double[]> products =
+          Parallel.map(count, k -> Vectors.dots(standardised, standardised.length, Vectors.combination(standardised, axes[k])));
       for (int k = 0; k < count; k++) {
         double[] next = products.get(k);
         for (int earlier = 0; earlier < k; earlier++) {
@@ -72,16 +73,8 @@ public record FactorAnalysis(double[][] standardised) {
     return axes;
   }
 
-  private double[] project(double[] axis) {
-    double[] scores = new double[standardised[0].length];
-    for (int neuron = 0; neuron < axis.length; neuron++) {
-      Vectors.addScaled(scores, standardised[neuron], axis[neuron]);
-    }
-    return scores;
-  }
-
   private double varianceAlong(double[] axis) {
-    double[] scores = project(axis);
+    double[] scores = Vectors.combination(standardised, axis);
     return Vectors.dot(scores, scores);
   }
 

@@ -148,6 +148,20 @@ public final class Vectors {
     }
   }
 
+  /** The sum of some rows, of which there must be one, each times its factor. */
+  public static double[] combination(double[][] rows, double[] factors) {
+    double[] sum = new double[rows[0].length];
+    for (int i = 0; i < rows.length; i++) {
+      addScaled(sum, rows[i], factors[i]);
+    }
+    return sum;
+  }
+
+  /** The mean of some rows, of which there must be one. */
+  public static double[] meanRow(double[][] rows) {
+    return combination(rows, of(rows.length, _ -> 1.0 / rows.length));
+  }
+
   /** Replaces each number by the sum of those up to it (prefix sum). */
   public static void accumulate(int[] numbers) {
     for (int i = 1; i < numbers.length; i++) {

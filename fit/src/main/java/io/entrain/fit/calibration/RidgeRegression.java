@@ -28,10 +28,10 @@ public final class RidgeRegression {
     double[][] scaled = Arrays.stream(samples).map(row -> IntStream.range(0, row.length).mapToDouble(i -> row[i] / penalties[i]).toArray())
         .toArray(double[][]::new);
     double[][] columns = CommonOps_DDRM.transpose(new DMatrixRMaj(samples), null).get2DData();
-    double[][] kernel = Parallel.map(count, row -> combination(columns, scaled[row])).toArray(double[][]::new);
+    double[][] kernel = Parallel.map(count, row -> Vectors.combination(columns, scaled[row])).toArray(double[][]::new);
     IntStream.range(0, count).forEach(row -> kernel[row][row]++);
     inverse = CholeskyInverse.ofPenalised(kernel);
-    gains = Parallel.map(count, row -> combination(scaled, inverse[row])).toArray(double[][]::new);
+    gains = Parallel.map(count, row -> Vectors.combination(scaled, inverse[row])).toArray(double[][]::new);
   }
 
   /** The regression that ignores some samples. It replaces their targets by the predictions of the other samples. */
@@ -44,7 +44,7 @@ public final class RidgeRegression {
             Arrays.stream(ignored).mapToObj(i -> Vectors.select(inverse[i], ignored))
                 .toArray(double[][]::new));
     return target -> {
-      double[] residuals = combination(block, Arrays.stream(ignored).mapToDouble(i -> Vectors.dot(inverse[i], target)).toArray());
+      double[] residuals = Vectors.combination(block, Arrays.stream(ignored).mapToDouble(i -> Vectors.dot(inverse[i], target)).toArray());
       double[] imputed = target.clone();
       IntStream.range(0, ignored.length).forEach(i -> imputed[ignored[i]] -= residuals[i]);
       return weights(imputed);
@@ -53,14 +53,6 @@ public final class RidgeRegression {
 
   /** The weights for a target, which has a value for each sample. */
   public double[] weights(double[] target) {
-    return combination(gains, target);
-  }
-
-  private static double[] combination(double[][] rows, double[] factors) {
-    double[] sum = new double[rows[0].length];
-    for (int i = 0; i < rows.length; i++) {
-      Vectors.addScaled(sum, rows[i], factors[i]);
-    }
-    return sum;
+    return Vectors.combination(gains, target);
   }
 }

@@ -35,10 +35,7 @@ final class LatentFactors {
       Arrays.setAll(sample, unit -> root(sample[unit]));
     }
     double[][] controlRoots = Arrays.copyOf(roots, controlConditions * bins);
-    double[] means = new double[area.neurons()];
-    for (double[] sample : controlRoots) {
-      Vectors.addScaled(means, sample, 1.0 / controlRoots.length);
-    }
+    double[] means = Vectors.meanRow(controlRoots);
     for (double[] sample : roots) {
       Vectors.addScaled(sample, means, -1);
     }

@@ -83,10 +83,7 @@ public final class PulseStart {
     samples = samples();
 
     double[][] traces = designMatrix();
-    double[] meanTraces = new double[sources.length];
-    for (double[] row : traces) {
-      Vectors.addScaled(meanTraces, row, 1.0 / traces.length);
-    }
+    double[] meanTraces = Vectors.meanRow(traces);
     RidgeRegression regression = new RidgeRegression(traces, penalties(meanTraces));
     for (int neuron = 0; neuron < model.neurons(); neuron++) {
       solvers.computeIfAbsent(stimulationsOf(neuron), stimulations -> {

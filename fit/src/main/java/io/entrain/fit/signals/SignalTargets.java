@@ -95,8 +95,7 @@ final class SignalTargets {
       double[][] logRates = logRates(trials.get(chosen[i]));
       return IntStream.range(0, logRates.length).filter(time -> (i + time) % stride == 0).mapToObj(time -> state(logRates[time])).toList();
     }).stream().flatMap(List::stream).toArray(double[][]::new);
-    double[] centre = new double[samples[0].length];
-    Arrays.stream(samples).forEach(sample -> Vectors.addScaled(centre, sample, 1.0 / samples.length));
+    double[] centre = Vectors.meanRow(samples);
     Arrays.stream(samples).forEach(sample -> Vectors.addScaled(sample, centre, -1));
     TruncatedSvd components = TruncatedSvd.of(new DMatrixRMaj(samples), COMPONENTS);
     double[] variances = Vectors.divided(components.powers(), samples.length);
