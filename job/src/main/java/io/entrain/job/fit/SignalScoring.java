@@ -64,6 +64,8 @@ final class SignalScoring {
   private final TestedNetwork network;
   private final ExperimentFiles files;
   private final ExperimentConfig config;
+  private final RecordedUnits units;
+  private final TimeConfig time;
   private final Timing timing;
   private final List<HeldOut> trials = new ArrayList<>();
   private final double[] meanRatesHz;
@@ -79,6 +81,8 @@ final class SignalScoring {
     this.files = files;
     this.progress = progress;
     config = network.experiment().config();
+    units = RecordedUnits.of(config);
+    time = config.time();
     timing = recording.session().timing();
     int fold = estimates.training().heldOutFold();
     TrialSignals signals = estimates.training().signals();
@@ -88,7 +92,7 @@ final class SignalScoring {
     }
     meanRatesHz = estimates.signals().meanRatesHz();
     curves = Parallel.map(List.of(TransferFunctions.stored(files)).subList(0, meanRatesHz.length), RateCurve::new);
-    ratesPerMs = new double[RecordedUnits.of(config).allNeurons() + config.population().feedForward()];
+    ratesPerMs = new double[units.allNeurons() + config.population().feedForward()];
   }
 
   /** {@code estimates}: those of a training set that has left out a fold. */
@@ -103,7 +107,7 @@ final class SignalScoring {
     double[] psth = Vectors.divided(bestPsth(estimates), spikes);
     double[] glm = Vectors.divided(bits(trial -> ratesHz(model, trial, trial.task())), spikes);
     double[] intact = Vectors.divided(simulate(network, true), spikes);
-    Double cut = RecordedUnits.of(config).hiddenCount() == 0 ? null : Vectors.sum(simulate(withoutRecurrence(), false)) / spikes;
+    Double cut = units.hiddenCount() == 0 ? null : Vectors.sum(simulate(withoutRecurrence(), false)) / spikes;
     List<SignalLayout.Signal> signals = model.copies().layout().signals();
     return new SignalScore(
         trials.size(), 1000 * timing.binWidthS(), Vectors.sum(psth), Vectors.sum(glm), Vectors.sum(intact), cut, difference(glm, psth),
@@ -163,7 +167,6 @@ final class SignalScoring {
 
   /** Each hidden neuron gets the mean of the current that it has lost from the tonic input, so that it stays as active. */
   private TestedNetwork withoutRecurrence() {
-    RecordedUnits units = RecordedUnits.of(config);
     InputBalance lost = network.balancesAt(List.of(ratesPerMs)).getFirst();
     double tonicPerMs = network.experiment().tasks().getFirst().feedForwardRates().get(0, config.population().feedForward() - 1) / 1000;
     double[] tonicWeights =
@@ -176,10 +179,7 @@ final class SignalScoring {
   /** The bits of each trial. */
   private double[] simulate(TestedNetwork simulated, boolean intact) {
     int fewer = intact ? 1 : FEWER_WITHOUT_RECURRENCE;
-    TimeConfig time = config.time();
-    double affordable = RecordedUnits.of(config).hiddenCount() == 0
-        ? 0
-        : NEURON_SECONDS / trials.size() / RecordedUnits.of(config).allNeurons() / (time.trainTimeMs() / 1000);
+    double affordable = units.hiddenCount() == 0 ? 0 : NEURON_SECONDS / trials.size() / units.allNeurons() / (time.trainTimeMs() / 1000);
     int repetitions = Math.clamp((long) (Math.min(affordable, MAX_REPETITIONS) / fewer), MIN_REPETITIONS, MAX_REPETITIONS);
     double[] bits = new double[trials.size()];
     for (int first = 0; first < trials.size(); first += BATCH) {
@@ -214,9 +214,8 @@ final class SignalScoring {
   /** Sums the rates that the currents of the recorded neurons imply, at several times in each bin. */
   private final class ImpliedRates implements TrialObserver.RangeObserver {
     private final int trial;
-    private final TimeConfig time = config.time();
     private final int period = Math.max(1, (int) (1000 * Math.min(SignalLayout.STEP_S, timing.binWidthS()) / time.dtMs()));
-    private final double[] currents = new double[RecordedUnits.of(config).allNeurons()];
+    private final double[] currents = new double[units.allNeurons()];
     private final double[] external = network.experiment().model().constants().synapses().externalInput();
     private final int[] samples = new int[timing.rows()];
     private double[][] sumsHz = new double[timing.rows()][curves.size()];
