@@ -1,8 +1,8 @@
 package io.entrain.analysis;
 
+import io.entrain.attributes.Indices;
 import io.entrain.network.SynapseTable;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +59,6 @@ public record GroupCurrents(double rowMs, List<String> groups, double[][][][] cu
   /** The groups that have neurons with synapses. */
   public int[] receiving() {
     double[][][] first = currents[0];
-    return IntStream.range(0, first.length).filter(onto -> !Double.isNaN(first[onto][onto][0])).toArray();
+    return Indices.where(first.length, onto -> !Double.isNaN(first[onto][onto][0]));
   }
 }

@@ -1,10 +1,9 @@
 package io.entrain.analysis;
 
+import io.entrain.attributes.Indices;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Mean plastic weights between groups of like tuning, by which networks with different wiring can be compared. The neurons are divided into
@@ -33,8 +32,7 @@ public record TuningWeights(double[] weights, double reliability) {
 
   private static int[] groups(int neurons, TargetShapes targets) {
     int[] ordered =
-        IntStream.range(0, neurons).filter(targets::has).boxed().sorted(Comparator.comparingInt(targets::peak))
-            .mapToInt(Integer::intValue).toArray();
+        Indices.sortedBy(Indices.where(neurons, targets::has), targets::peak);
     int[] groupOf = new int[neurons];
     Arrays.fill(groupOf, -1);
     for (int i = 0; i < ordered.length; i++) {

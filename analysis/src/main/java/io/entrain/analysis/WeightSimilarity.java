@@ -1,5 +1,6 @@
 package io.entrain.analysis;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
@@ -7,7 +8,6 @@ import io.entrain.network.SynapseTable;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -55,8 +55,8 @@ public record WeightSimilarity(
   public static WeightSimilarity of(SynapseTable table, TargetShapes targets, IntPredicate sources, double[] rates, long seed) {
     Synapses synapses = Synapses.of(table, targets, sources);
     int[] byRate =
-        IntStream.range(0, table.rows().size()).filter(neuron -> sources.test(neuron) && targets.has(neuron)).boxed()
-            .sorted(Comparator.comparingDouble(neuron -> rates[neuron])).mapToInt(Integer::intValue).toArray();
+        Indices
+            .sortedBy(Indices.where(table.rows().size(), neuron -> sources.test(neuron) && targets.has(neuron)), neuron -> rates[neuron]);
     Exchanges exchanges = Exchanges.of(synapses, targets, byRate, table.rows().size());
     double[] observed = exchanges.unchanged();
     double[] edges = edges(observed);

@@ -1,5 +1,6 @@
 package io.entrain.verdict;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.BitSets;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
@@ -22,7 +23,7 @@ record Question(Change change, BitSet sources, boolean isLikeLight, double fromM
     SynapseCut cut = results.cut().orElse(null);
     BitSet sources = BitSets.of(
         cut == null ? Arrays.stream(results.perturbed().neurons()) : Arrays.stream(all).filter(neuron -> cut.fraction(neuron, all) > 0));
-    int[] others = IntStream.range(0, results.recordedNeurons()).filter(unit -> !sources.get(unit)).toArray();
+    int[] others = Indices.where(results.recordedNeurons(), unit -> !sources.get(unit));
     boolean isLikeLight = !sources.isEmpty() && (cut == null || sources.stream().allMatch(source -> cut.fraction(source, others) == 1));
     isLikeLight &= !(results.choice().change() instanceof Change.Drive drive && drive.pattern() != null);
     return new Question(results.choice().change(), sources, isLikeLight, results.fromMs(), results.toMs(), results.recordedNeurons());

@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.attributes.Indices;
 import io.entrain.recordings.DoseResponse;
 import io.entrain.recordings.Stimulation;
 import java.util.Arrays;
@@ -23,8 +24,7 @@ final class CommonFactor {
     WindowRates with = WindowRates.with(stimulation, training);
     WindowRates without = WindowRates.without(stimulation, training);
     int[] others =
-        IntStream.range(0, training.neurons())
-            .filter(i -> !stimulation.stimulates(i) && Double.isFinite(with.meanHz(i) + without.meanHz(i))).toArray();
+        Indices.where(training.neurons(), i -> !stimulation.stimulates(i) && Double.isFinite(with.meanHz(i) + without.meanHz(i)));
     return new Totals(
         stimulation, with.trials() * Arrays.stream(others).mapToDouble(with::meanHz).sum(),
         with.trials() * Arrays.stream(others).mapToDouble(without::meanHz).sum());

@@ -1,5 +1,6 @@
 package io.entrain.comparison;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
@@ -50,7 +51,7 @@ public record SpikeStatistics(double[] ratesHz, double[] intervalCv, double[] fa
     double[] unknown = Vectors.of(rates.length, _ -> Double.NaN);
     boolean counted = Arrays.stream(counts).allMatch(CountResiduals::areWhole);
     List<int[]> ofTasks = IntStream.range(0, spikes.tasks())
-        .mapToObj(task -> IntStream.range(0, tasks.length).filter(trial -> tasks[trial] == task).toArray()).toList();
+        .mapToObj(task -> Indices.where(tasks.length, trial -> tasks[trial] == task)).toList();
     double[] fano = counted ? Arrays.stream(counts).mapToDouble(ofNeuron -> fano(ofNeuron, ofTasks)).toArray() : unknown;
     return new SpikeStatistics(rates, spikes.binned() ? unknown : intervalCv(spikes), fano, countCorrelations(counts, ofTasks));
   }

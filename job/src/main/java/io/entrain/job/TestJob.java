@@ -1,5 +1,6 @@
 package io.entrain.job;
 
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ParameterSnapshot;
@@ -29,7 +30,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates trials without learning, and saves them in {@code test.h5}. */
@@ -90,7 +90,7 @@ public final class TestJob {
   public static InputBalance balance(TestResults results, int task, boolean hidden) {
     InputBalance all = results.balances().get(task);
     RecordedUnits units = RecordedUnits.of(results.attributes(), all.excitation().length);
-    return all.ofNeurons(IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) == hidden).toArray());
+    return all.ofNeurons(Indices.where(units.allNeurons(), neuron -> units.isHidden(neuron) == hidden));
   }
 
   /** The neurons of an option, counted from 0; null if it is not given, or if it is {@code all}. */

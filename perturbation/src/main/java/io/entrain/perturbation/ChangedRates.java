@@ -1,8 +1,8 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /**
  * By how much a perturbation changed the firing rates of a network, as {@code entrain perturb} has measured it.
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public record ChangedRates(double[] changes, double reliability) {
   /** {@code errors}: the standard error of each change. */
   public static ChangedRates of(double[] changes, double[] errors) {
-    int[] known = IntStream.range(0, changes.length).filter(i -> Double.isFinite(changes[i]) && Double.isFinite(errors[i])).toArray();
+    int[] known = Indices.where(changes.length, i -> Double.isFinite(changes[i]) && Double.isFinite(errors[i]));
     double variance = Vectors.variance(Vectors.select(changes, known));
     double noise = Arrays.stream(known).mapToDouble(i -> errors[i] * errors[i]).average().orElse(Double.NaN);
     return new ChangedRates(changes, Math.max(0, 1 - noise / variance));

@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
@@ -186,7 +187,7 @@ public final class PerturbationResultsFile {
           changes[first + neuron] = Double.NaN;
         }
       }
-      int[] ofUnits = IntStream.range(0, changes.length).filter(i -> !units.isHidden(i % neurons)).toArray();
+      int[] ofUnits = Indices.where(changes.length, i -> !units.isHidden(i % neurons));
       return ChangedRates.of(Vectors.select(changes, ofUnits), Vectors.select(errors, ofUnits));
     }
   }

@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.Indices;
 import io.entrain.config.TimeConfig;
 import io.entrain.input.EventPulses;
 import io.entrain.recordings.RecordedTrials;
@@ -57,7 +58,7 @@ public final class PulseChanges {
   }
 
   private static Optional<String> ofMixture(EventPulses pulses, double[] shares) {
-    int[] mixed = IntStream.range(0, shares.length).filter(task -> shares[task] > 0).toArray();
+    int[] mixed = Indices.where(shares.length, task -> shares[task] > 0);
     boolean trained = mixed.length == 1 || mixed.length == 2 && pulses.mixtures().stream()
         .anyMatch(pair -> Math.min(pair.first(), pair.second()) == mixed[0] && Math.max(pair.first(), pair.second()) == mixed[1]);
     if (trained) {

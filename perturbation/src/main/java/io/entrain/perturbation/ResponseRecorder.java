@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.Indices;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.simulation.RangeView;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Records the response of a whole network in one trial, in one or several sets of bins. */
 final class ResponseRecorder implements SpikeObserver {
@@ -34,7 +34,7 @@ final class ResponseRecorder implements SpikeObserver {
     List<int[]> rows = new ArrayList<>();
     for (TimeBins bins : binnings) {
       for (Period period : Period.values()) {
-        rows.add(IntStream.range(0, window.rows()).filter(row -> belongs(row, period, window, bins)).toArray());
+        rows.add(Indices.where(window.rows(), row -> belongs(row, period, window, bins)));
       }
     }
     return CurrentMeter.Request.ofPeriods(rows.toArray(int[][]::new));

@@ -1,11 +1,11 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * How well several fits of a recording agree on the effects of a perturbation on single units: the Pearson correlation of these effects,
@@ -23,8 +23,7 @@ public record UnitAgreement(String perturbation, int units, double correlation, 
   /** Empty if there are too few fits or unperturbed units, or if a fit has the same effect on all of them. */
   public static Optional<UnitAgreement> of(List<PerturbationResults> fits) {
     int recorded = fits.getFirst().recordedNeurons();
-    int[] units = IntStream.range(0, recorded)
-        .filter(unit -> fits.stream().allMatch(fit -> Arrays.binarySearch(fit.perturbed().neurons(), unit) < 0)).toArray();
+    int[] units = Indices.where(recorded, unit -> fits.stream().allMatch(fit -> Arrays.binarySearch(fit.perturbed().neurons(), unit) < 0));
     if (units.length < MIN_UNITS || fits.stream().anyMatch(fit -> fit.recordedNeurons() != recorded)) {
       return Optional.empty();
     }

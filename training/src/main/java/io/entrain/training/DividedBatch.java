@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.attributes.Indices;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
@@ -12,7 +13,6 @@ import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.TestCorrelations;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,8 +71,7 @@ public record DividedBatch(
     int trials = batch.trials().size();
     long affordable = Math.min(trials / Math.max(MIN_TRIALS, threads), (long) Math.ceil(seconds / threads / PART_SECONDS));
     int count = Math.clamp(Math.max(2, affordable), 1, Math.min(trials, MAX_PARTS));
-    int[] byTask = IntStream.range(0, trials).boxed().sorted(Comparator.comparingInt(index -> batch.trials().get(index).task()))
-        .mapToInt(Integer::intValue).toArray();
+    int[] byTask = Indices.sortedBy(Indices.all(trials), index -> batch.trials().get(index).task());
     return IntStream.range(0, count)
         .mapToObj(part -> Arrays.copyOfRange(byTask, (int) ((long) trials * part / count), (int) (trials * (part + 1L) / count))).toList();
   }

@@ -1,5 +1,6 @@
 package io.entrain.fit.calibration;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.MeanRates;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.Vectors;
@@ -16,11 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * How the trials of a pilot run differ from the rates to be learned. Tasks with a stimulation count only in {@code excess}.
@@ -133,8 +132,7 @@ public record PilotErrors(
    * explains the differences within the group (empirical Bayes).
    */
   double[] biases() {
-    int[] byRate = IntStream.range(0, wantedHz.length).filter(i -> wantedHz[i] > 0).boxed()
-        .sorted(Comparator.comparingDouble(i -> wantedHz[i])).mapToInt(Integer::intValue).toArray();
+    int[] byRate = Indices.sortedBy(Indices.where(wantedHz.length, i -> wantedHz[i] > 0), i -> wantedHz[i]);
     long groups = Math.max(1, byRate.length / GROUP_SIZE);
     double[] biases = new double[wantedHz.length];
     for (long group = 0; group < groups; group++) {

@@ -1,5 +1,6 @@
 package io.entrain.fit.data;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
@@ -8,7 +9,6 @@ import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.Stimulation;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The part of a {@link TrainingSet} that one session has contributed. Its trials have the session's numbers of neurons, and the tasks of
@@ -50,7 +50,7 @@ public final class TrainingTrials {
   /** Selects the values that belong to the trials of {@link #read}, from those of all trials of the session. */
   public double[] select(double[] ofAllTrials) {
     List<Trial> trials = all.read().trials();
-    return Vectors.select(ofAllTrials, IntStream.range(0, ofAllTrials.length).filter(i -> learned.test(trials.get(i))).toArray());
+    return Vectors.select(ofAllTrials, Indices.where(ofAllTrials.length, i -> learned.test(trials.get(i))));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.entrain.fit.network;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Finds the learned effects of stimulations that weights with the signs of the given cell types cannot cause. */
 public final class TypeContradictions {
@@ -69,7 +69,7 @@ public final class TypeContradictions {
     Optional<Direction> inNetwork =
         stimulation.current().isPresent() ? stimulation.dose().direction() : ResponseDirection.of(response, circuit).ofRates();
     int possibleSign = circuit.cellType() * inNetwork.map(Direction::sign).orElse(0);
-    int[] others = IntStream.range(0, neurons.rows()).filter(neuron -> !stimulation.stimulates(neuron)).toArray();
+    int[] others = Indices.where(neurons.rows(), neuron -> !stimulation.stimulates(neuron));
     for (Map.Entry<String, int[]> area : neurons.select(others).groups(TestResults.AREA).entrySet()) {
       Estimate changeHz = response.changeHz(Vectors.select(others, area.getValue()));
       if (changeHz.isBeyondErrors() && possibleSign * changeHz.mean() < 0) {

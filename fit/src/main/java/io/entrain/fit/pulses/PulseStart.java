@@ -1,6 +1,7 @@
 package io.entrain.fit.pulses;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NetworkModel;
@@ -168,7 +169,7 @@ public final class PulseStart {
     for (Stimulation stimulation : stimulations) {
       endBins[stimulation.task()] = stimulation.endRow(draft.binMs(), bins);
     }
-    return IntStream.range(0, samples.size()).filter(row -> samples.get(row).bin < endBins[samples.get(row).condition]).toArray();
+    return Indices.where(samples.size(), row -> samples.get(row).bin < endBins[samples.get(row).condition]);
   }
 
   /** The mean spike trace at the end of each bin, 1/ms. The current rises from 0 before the first bin, and is linear between bins. */

@@ -1,11 +1,11 @@
 package io.entrain.fit.rates;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /**
  * Estimates the rates of conditions with fewer than two training trials, whose noise is unknown. They have no influence on the others.
@@ -34,7 +34,7 @@ final class RareConditions {
     this.binMs = binMs;
     counts = new int[conditions];
     trials.trials().forEach(trial -> counts[trial.task()]++);
-    repeated = IntStream.range(0, conditions).filter(condition -> counts[condition] >= MIN_TRIALS).toArray();
+    repeated = Indices.where(conditions, condition -> counts[condition] >= MIN_TRIALS);
   }
 
   boolean exist() {

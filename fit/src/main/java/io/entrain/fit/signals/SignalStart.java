@@ -2,6 +2,7 @@ package io.entrain.fit.signals;
 
 import static io.entrain.fit.glm.Predictors.TILE;
 
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
@@ -155,7 +156,7 @@ public final class SignalStart {
         inputs
             .replace(draft.network().tasks().get(trial.task()).feedForwardRates(), inputs.ratesHz(trial.signals().values(), trial.task()));
     int feedForward = rates.neurons();
-    int[] sampled = IntStream.range(0, wanted.length).filter(row -> (row + number) % Math.min(stride, wanted.length) == 0).toArray();
+    int[] sampled = Indices.where(wanted.length, row -> (row + number) % Math.min(stride, wanted.length) == 0);
     double[][] traces = new double[sampled.length][];
     double[] trace = new double[sources.length];
     double[] noise = new double[sources.length];

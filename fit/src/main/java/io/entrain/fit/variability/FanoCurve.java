@@ -1,5 +1,6 @@
 package io.entrain.fit.variability;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.Quantiles;
@@ -52,7 +53,7 @@ record FanoCurve(double[] windowsMs, double[] medians) {
   static FanoCurve of(double[] windowsMs, List<List<double[]>> sessions) {
     double[] medians = Vectors
         .of(windowsMs.length, i -> Quantiles.of(sessions.stream().flatMapToDouble(own -> Arrays.stream(own.get(i))).toArray()).median());
-    int[] known = IntStream.range(0, medians.length).filter(i -> medians[i] > MIN_FANO).toArray();
+    int[] known = Indices.where(medians.length, i -> medians[i] > MIN_FANO);
     return new FanoCurve(
         Vectors.select(windowsMs, known), Vectors.select(medians, known));
   }

@@ -1,5 +1,6 @@
 package io.entrain.fit.variability;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.CountResiduals;
 import io.entrain.comparison.FactorAnalysis;
 import io.entrain.comparison.SpikeTrains;
@@ -49,7 +50,7 @@ public record SessionVariabilityEstimator(String session, double windowMs, doubl
     if (counts.degreesOfFreedom() < MIN_DEGREES_OF_FREEDOM) {
       return result;
     }
-    int[] active = IntStream.range(0, neurons).filter(i -> 1000 * counts.means()[i] > MIN_RATE_HZ * windowMs).toArray();
+    int[] active = Indices.where(neurons, i -> 1000 * counts.means()[i] > MIN_RATE_HZ * windowMs);
     double[][] rows = Arrays.stream(active).mapToObj(i -> counts.residuals().standardised()[i]).toArray(double[][]::new);
     double[][] factors = new FactorAnalysis(rows).loadings(counts.degreesOfFreedom());
     double[] fanoFactors = new MeanFanoFactors(fanoWindowsMs, result.fano).measure(trials);

@@ -2,6 +2,7 @@ package io.entrain.job.variant;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -93,12 +94,12 @@ public final class SweepTable {
   private static AttributeTable others(Path folder, AttributeTable earlier, List<NetworkResult> results) {
     Set<Path> own = results.stream().map(NetworkResult::directory).collect(Collectors.toSet());
     Optional<Path> example = own.stream().filter(ExperimentDirectory::isInitialised).findAny();
-    return earlier.select(IntStream.range(0, earlier.rows()).filter(row -> {
+    return earlier.select(Indices.where(earlier.rows(), row -> {
       Path network = folder.resolve(earlier.text(NETWORK, row));
       return !own.contains(network) && Files.exists(network.resolve(ConfigLoader.FILE_NAME))
           && (!ExperimentDirectory.isInitialised(network)
               || NetworkReleases.haveOneMethod(Stream.concat(Stream.of(network), example.stream()).toList()));
-    }).toArray());
+    }));
   }
 
   private static AttributeTable joined(AttributeTable first, AttributeTable second) {

@@ -1,10 +1,10 @@
 package io.entrain.recordings.session;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -230,7 +230,7 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
       double[] numbers = table.numbers(column);
       if (Arrays.stream(numbers).allMatch(number -> number == Math.rint(number)) && Arrays.stream(numbers).distinct().count() == parts) {
         int[] order =
-            IntStream.range(0, parts).boxed().sorted(Comparator.comparingDouble(trial -> numbers[trial])).mapToInt(i -> i).toArray();
+            Indices.sortedBy(Indices.all(parts), trial -> numbers[trial]);
         return new Trials(table.select(order), secondsPerUnit, clockS);
       }
     }

@@ -6,6 +6,7 @@ import io.entrain.analysis.PrincipalComponents;
 import io.entrain.analysis.Selectivity;
 import io.entrain.analysis.WeightQuantiles;
 import io.entrain.analysis.WeightSimilarity;
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.RecordedTrials;
@@ -71,7 +72,7 @@ public final class AnalysisFigures {
     Axis x = Axis.fromZero("excitation (a.u.)", neurons.excitation(), inhibition);
     List<Series> series = new ArrayList<>(List.of(Series.segment("", Colours.BLACK, 0, 0, x.upper(), x.upper()).thin()));
     for (boolean excitatory : new boolean[] {true, false}) {
-      int[] chosen = IntStream.range(0, inhibition.length).filter(neuron -> neurons.excitatory()[neuron] == excitatory).toArray();
+      int[] chosen = Indices.where(inhibition.length, neuron -> neurons.excitatory()[neuron] == excitatory);
       series.add(
           Series.points(
               excitatory ? "excitatory" : "inhibitory neurons", excitatory ? Colours.BLUE : Colours.ORANGE,

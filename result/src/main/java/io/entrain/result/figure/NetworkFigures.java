@@ -1,5 +1,6 @@
 package io.entrain.result.figure;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.result.Axis;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The figures of a test that show the whole network. */
@@ -65,7 +65,7 @@ final class NetworkFigures {
     double highest = Stream.of(weights.positive(), weights.negative()).flatMap(Arrays::stream).flatMapToDouble(Arrays::stream)
         .filter(sum -> !Double.isNaN(sum)).map(Math::abs).max().orElse(0);
     List<String> groups = Axis.shortened(weights.groups());
-    int[] learning = IntStream.range(0, groups.size()).filter(group -> !Double.isNaN(weights.positive()[group][0])).toArray();
+    int[] learning = Indices.where(groups.size(), group -> !Double.isNaN(weights.positive()[group][0]));
     Axis onto = Axis.named("onto", Arrays.stream(learning).mapToObj(groups::get).toList());
     String scale = Words.format("summed weights, 0 to \u00b1%.3g (current \u00d7 ms per spike)", highest);
     List<Panel> panels = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.entrain.result.figure;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.engine.linalg.Vectors;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -185,7 +185,7 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
 
   /** The neuron, and the correlation between target and model, or why there is none. */
   private String title(int neuron, double[] target, double[] model) {
-    int[] known = IntStream.range(0, target.length).filter(row -> !Double.isNaN(target[row])).toArray();
+    int[] known = Indices.where(target.length, row -> !Double.isNaN(target[row]));
     if (known.length == 0) {
       return results.name(neuron) + ", no target";
     }

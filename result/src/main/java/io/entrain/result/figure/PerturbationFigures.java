@@ -1,5 +1,6 @@
 package io.entrain.result.figure;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Estimate;
@@ -191,7 +192,7 @@ public final class PerturbationFigures {
 
   /** A line through the bins that have a value. */
   private Series defined(String label, String colour, List<Estimate> values) {
-    int[] bins = IntStream.range(0, values.size()).filter(bin -> !Double.isNaN(values.get(bin).mean())).toArray();
+    int[] bins = Indices.where(values.size(), bin -> !Double.isNaN(values.get(bin).mean()));
     return Series.line(label, colour, Vectors.select(centres, bins), Arrays.stream(bins).mapToObj(values::get).toList());
   }
 

@@ -1,5 +1,6 @@
 package io.entrain.result.figure;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
@@ -157,7 +158,7 @@ public final class TestFigures {
   /** Formats neurons as on the command line, with ranges as first:last. */
   private static String oneBased(int[] neurons) {
     int[] sorted = Arrays.stream(neurons).sorted().distinct().toArray();
-    int[] starts = IntStream.range(0, sorted.length).filter(i -> i == 0 || sorted[i] != sorted[i - 1] + 1).toArray();
+    int[] starts = Indices.where(sorted.length, i -> i == 0 || sorted[i] != sorted[i - 1] + 1);
     return SafeText.list(
         IntStream.range(0, starts.length).boxed().toList(), MAX_RANGES,
         run -> run(sorted[starts[run]] + 1, sorted[(run + 1 < starts.length ? starts[run + 1] : sorted.length) - 1] + 1));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.engine.linalg.Vectors;
@@ -15,10 +16,8 @@ import io.entrain.training.metrics.TestResults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** What the page shows of the last test. */
 final class TestSection {
@@ -122,7 +121,7 @@ final class TestSection {
 
   /** All neurons, or as many as the table can have, at equal distances in the order of {@code values}. */
   private static int[] shown(double[] values) {
-    int[] order = IntStream.range(0, values.length).boxed().sorted(Comparator.comparingDouble(i -> values[i])).mapToInt(i -> i).toArray();
+    int[] order = Indices.sortedBy(Indices.all(values.length), i -> values[i]);
     return Arrays.stream(Vectors.evenlySpaced(order.length, MOST_NEURONS)).map(i -> order[i]).sorted().toArray();
   }
 

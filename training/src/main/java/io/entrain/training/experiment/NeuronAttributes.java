@@ -3,6 +3,7 @@ package io.entrain.training.experiment;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,8 +90,7 @@ public final class NeuronAttributes {
       return table;
     }
     double[] numbers = table.numbers(NUMBER);
-    int[] rows = IntStream.range(0, numbers.length).boxed().sorted(Comparator.comparingDouble(row -> numbers[row]))
-        .mapToInt(Integer::intValue).toArray();
+    int[] rows = Indices.sortedBy(Indices.all(numbers.length), row -> numbers[row]);
     int first = numbers[rows[0]] == 0 ? 0 : 1;
     return IntStream.range(0, rows.length).allMatch(neuron -> numbers[rows[neuron]] == first + neuron) ? table.select(rows) : table;
   }
@@ -250,8 +249,8 @@ public final class NeuronAttributes {
 
   /** The neurons that have no target although their activity was recorded. */
   public static int[] heldOut(AttributeTable neurons) {
-    return IntStream.range(0, neurons.rows())
-        .filter(neuron -> neurons.textOr(NeuronRole.COLUMN, neuron, NeuronRole.TRAINED).equals(NeuronRole.HELD_OUT)).toArray();
+    return Indices
+        .where(neurons.rows(), neuron -> neurons.textOr(NeuronRole.COLUMN, neuron, NeuronRole.TRAINED).equals(NeuronRole.HELD_OUT));
   }
 
   /** Whether a neuron is trained, by its role. */

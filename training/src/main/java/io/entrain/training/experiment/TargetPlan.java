@@ -1,6 +1,7 @@
 package io.entrain.training.experiment;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,7 +171,7 @@ public record TargetPlan(int tasks, Optional<Recording> recording) {
     }
     notes.add("the cells were simulated with constant currents and noise, to find those with which they fire at their recorded rates");
     RecordedUnits units = RecordedUnits.of(config);
-    int[] neurons = IntStream.range(0, units.allNeurons()).filter(neuron -> units.isHidden(neuron) || isTrained(neuron)).toArray();
+    int[] neurons = Indices.where(units.allNeurons(), neuron -> units.isHidden(neuron) || isTrained(neuron));
     SynapticNoise synaptic = staticSynapses != null && sigma instanceof Sigma.Measured
         ? new SynapticNoise(config, staticSynapses, expectedSpikes(config, recorded.tables(), activity))
         : null;

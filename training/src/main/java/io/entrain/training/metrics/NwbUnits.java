@@ -1,6 +1,7 @@
 package io.entrain.training.metrics;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5Writer;
@@ -40,7 +41,7 @@ final class NwbUnits {
     this.log = log;
     chunks = log.chunks();
     boolean[] chosen = log.chosen();
-    neurons = IntStream.range(0, chosen.length).filter(neuron -> chosen[neuron]).toArray();
+    neurons = Indices.where(chosen.length, neuron -> chosen[neuron]);
     long[] counts = new long[chosen.length];
     for (Chunk chunk : chunks) {
       for (int neuron : log.neurons(chunk)) {

@@ -1,8 +1,8 @@
 package io.entrain.training.metrics;
 
+import io.entrain.attributes.Indices;
 import io.entrain.recordings.SmoothingKernel;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.stream.IntStream;
 
@@ -36,8 +36,7 @@ public record PopulationMaps(int[] neurons, double[][][] targets, double[][][] m
   /** Neurons that have a rate, by the time of the highest one. {@code hz}: [neuron][time]. */
   static int[] order(double[][] hz) {
     int[] peaks = Arrays.stream(hz).mapToInt(PopulationMaps::peak).toArray();
-    return IntStream.range(0, hz.length).filter(neuron -> !Double.isNaN(hz[neuron][0])).boxed()
-        .sorted(Comparator.comparingInt(neuron -> peaks[neuron])).mapToInt(Integer::intValue).toArray();
+    return Indices.sortedBy(Indices.where(hz.length, neuron -> !Double.isNaN(hz[neuron][0])), neuron -> peaks[neuron]);
   }
 
   private static int peak(double[] series) {

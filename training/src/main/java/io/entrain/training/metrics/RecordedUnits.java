@@ -1,12 +1,12 @@
 package io.entrain.training.metrics;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.EventPulses;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -60,8 +60,7 @@ public final class RecordedUnits {
       return Optional.empty();
     }
     double[] units = table.numbers(COLUMN);
-    int[] matched = IntStream.range(0, units.length).filter(neuron -> units[neuron] > 0).boxed()
-        .sorted(Comparator.comparingDouble(neuron -> units[neuron])).mapToInt(Integer::intValue).toArray();
+    int[] matched = Indices.sortedBy(Indices.where(units.length, neuron -> units[neuron] > 0), neuron -> units[neuron]);
     return Optional.of(new RecordedUnits(matched, table.rows(), of(table).hidden));
   }
 

@@ -1,6 +1,7 @@
 package io.entrain.recordings.session.reading;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.recordings.session.Segments;
@@ -46,7 +47,7 @@ public record BinTimes(double binWidthS, Segments segments) {
       most = Math.min(most, (times[i] - times[0] + 1.01 * roundingS) / i);
     }
     double usual = Arrays.stream(steps).sorted().toArray()[last / 2];
-    int[] gaps = IntStream.range(0, last).filter(i -> steps[i] > 1.5 * usual).toArray();
+    int[] gaps = Indices.where(last, i -> steps[i] > 1.5 * usual);
     if (least <= most && most > 0) {
       return new BinTimes(roundest(least, most), Segments.from(times[0]));
     }

@@ -1,6 +1,7 @@
 package io.entrain.recordings.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.recordings.session.Recording;
 import io.entrain.recordings.session.RecordingBlocks;
 import io.entrain.recordings.session.reading.Layout;
@@ -22,7 +23,7 @@ record BlockLayout(List<SpikeLayout> blocks, List<String> names) implements Layo
     for (int first : Arrays.stream(firstTrials).distinct().sorted().toArray()) {
       int[] units =
           IntStream.range(0, firstTrials.length).map(spike -> firstTrials[spike] == first ? all.unitOfSpike()[spike] : -1).toArray();
-      int[] rows = IntStream.range(0, keys.size()).filter(row -> keys.get(row).equals(keys.get(first))).toArray();
+      int[] rows = Indices.where(keys.size(), row -> keys.get(row).equals(keys.get(first)));
       blocks.add(SpikeLayout.ofSession(all.timesS(), units, all.units(), all.trials().select(rows)));
       names.add(String.join("-", keys.get(first)));
     }
