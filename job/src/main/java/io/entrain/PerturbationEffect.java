@@ -1,6 +1,7 @@
 package io.entrain;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.job.Warning;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.PerturbationResults;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * What a perturbation did in the trials of a task. Neurons and tasks count from 0. Changes are means over pairs of trials with equal noise.
@@ -161,7 +161,7 @@ public final class PerturbationEffect {
   }
 
   private double[] series(IntToDoubleFunction value) {
-    return IntStream.range(0, results.bins().count()).mapToDouble(value).toArray();
+    return Vectors.of(results.bins().count(), value);
   }
 
   /** Such as {@code silence 10%: rates of other neurons change by -0.52 Hz, 31 % of them beyond 3 standard errors (sham: 1 %)}. */

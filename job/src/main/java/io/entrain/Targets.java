@@ -1,5 +1,6 @@
 package io.entrain;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.NeuronTable;
 import java.util.List;
 
@@ -31,19 +32,11 @@ public final class Targets {
   /** The target current of a neuron, in units of the threshold, at {@link #timesMs}; NaN if the neuron has none. */
   public double[] current(int task, int neuron) {
     NeuronTable table = tasks.get(task);
-    double[] current = new double[table.rows().length];
-    for (int row = 0; row < current.length; row++) {
-      current[row] = table.get(row, neuron);
-    }
-    return current;
+    return Vectors.of(table.rows().length, row -> table.get(row, neuron));
   }
 
   static double[] rowTimes(int rows, double learnEveryMs) {
-    double[] times = new double[rows];
-    for (int row = 0; row < rows; row++) {
-      times[row] = (row + 1) * learnEveryMs;
-    }
-    return times;
+    return Vectors.of(rows, row -> (row + 1) * learnEveryMs);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.entrain;
 
 import io.entrain.analysis.LearnedReader;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 
 /**
@@ -33,11 +34,7 @@ public final class Weights {
 
   /** The weights of the plastic synapses onto a neuron, ms, in the order of {@link #inputs}. */
   public double[] onto(int neuron) {
-    double[] weights = new double[synapses.end(neuron) - synapses.begin(neuron)];
-    for (int i = 0; i < weights.length; i++) {
-      weights[i] = synapses.weights().get(synapses.begin(neuron) + i);
-    }
-    return weights;
+    return Vectors.of(synapses.end(neuron) - synapses.begin(neuron), i -> synapses.weights().get(synapses.begin(neuron) + i));
   }
 
   @Override

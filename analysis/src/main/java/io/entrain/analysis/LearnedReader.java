@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.learning.InputPenalties;
 import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.LocalNetworkPart;
@@ -142,11 +143,7 @@ public final class LearnedReader {
   private static double[] gainState(LearnedRows rows, int neuron, double scale) {
     RealArray numbers = RealArray.allocate(rows.precision(), rows.length(neuron));
     rows.copy(neuron, numbers, 0);
-    double[] values = new double[numbers.length()];
-    for (int i = 0; i < values.length; i++) {
-      values[i] = numbers.get(i) / scale;
-    }
-    return values;
+    return Vectors.of(numbers.length(), i -> numbers.get(i) / scale);
   }
 
   /** Reads the neurons that are computed side by side with this one. */

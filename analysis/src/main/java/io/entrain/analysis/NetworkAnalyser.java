@@ -210,7 +210,7 @@ public final class NetworkAnalyser {
   /** The traces of some neurons in one half of the trials, with a row for each time in each task. */
   private static double[][] traces(List<MeanActivity[]> halves, int half, int[] neurons) {
     return halves.stream().flatMap(task -> Arrays.stream(task[half].traces()))
-        .map(row -> IntStream.of(neurons).mapToDouble(neuron -> row[neuron]).toArray()).toArray(double[][]::new);
+        .map(row -> Vectors.select(row, neurons)).toArray(double[][]::new);
   }
 
   private GroupCurrents currents(SynapseTable plastic, List<MeanActivity> activity, String column) {

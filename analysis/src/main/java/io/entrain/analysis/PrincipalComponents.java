@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.stream.IntStream;
 import org.ejml.data.DGrowArray;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
@@ -35,7 +34,7 @@ public record PrincipalComponents(
   static List<PrincipalComponents> of(int task, SequencedMap<String, double[][]> ratesHz, double rowMs) {
     int rows = ratesHz.firstEntry().getValue().length;
     int rowsPerBin = Math.max(1, rows / BINS);
-    double[] timesMs = IntStream.range(0, rows / rowsPerBin).mapToDouble(bin -> (bin + 0.5) * rowsPerBin * rowMs).toArray();
+    double[] timesMs = Vectors.of(rows / rowsPerBin, bin -> (bin + 0.5) * rowsPerBin * rowMs);
     List<PrincipalComponents> all = new ArrayList<>();
     if (timesMs.length > COMPONENTS) {
       ratesHz.forEach((name, rates) -> all.add(of(task, name, timesMs, centred(rates, rowsPerBin), all.isEmpty() ? null : all.getFirst())));

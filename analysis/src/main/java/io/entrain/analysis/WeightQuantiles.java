@@ -1,9 +1,9 @@
 package io.entrain.analysis;
 
 import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.metrics.RecordedUnits;
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -34,8 +34,6 @@ public record WeightQuantiles(double[] excitatory, double[] inhibitory) {
         Quantiles.of(
             IntStream.range(0, table.offsets()[neurons]).filter(synapse -> sources.test(table.partners()[synapse]))
                 .mapToDouble(table.weights()::get).toArray());
-    double[] percentiles = new double[weights.count() == 0 ? 0 : PERCENT + 1];
-    Arrays.setAll(percentiles, percent -> weights.at((double) percent / PERCENT));
-    return percentiles;
+    return Vectors.of(weights.count() == 0 ? 0 : PERCENT + 1, percent -> weights.at((double) percent / PERCENT));
   }
 }

@@ -132,7 +132,7 @@ public record WeightSimilarity(
       int[] chosen = Vectors.evenlySpaced(all.length, MAX_SYNAPSES);
       return new Synapses(
           IntStream.of(chosen).map(i -> table.partners()[all[i]]).toArray(),
-          IntStream.of(chosen).map(i -> onto[i]).toArray(),
+          Vectors.select(onto, chosen),
           IntStream.of(chosen).mapToDouble(i -> table.weights().get(all[i])).toArray());
     }
   }

@@ -3,6 +3,7 @@ package io.entrain.comparison;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
@@ -97,8 +98,7 @@ public final class RecordingFile {
 
   private static SpikeTrains scaled(SpikeTrains recorded, double[] factors) {
     List<Trial> trials = recorded.trials().stream().map(trial -> {
-      double[] counts = new double[trial.neurons().length];
-      Arrays.setAll(counts, i -> trial.count(i) * factors[trial.neurons()[i]]);
+      double[] counts = Vectors.of(trial.neurons().length, i -> trial.count(i) * factors[trial.neurons()[i]]);
       return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs());
     }).toList();
     return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), trials);

@@ -1,5 +1,6 @@
 package io.entrain.cell;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.synapse.SynapseConstants;
 import java.util.Arrays;
 
@@ -46,7 +47,7 @@ public final class SelectedNeurons {
   }
 
   private double[] own(double[] values) {
-    return Arrays.stream(neurons).mapToDouble(neuron -> values[neuron]).toArray();
+    return Vectors.select(values, neurons);
   }
 
   private record Renumbered(ScalarCellModel whole, int[] neurons) implements ScalarCellModel {

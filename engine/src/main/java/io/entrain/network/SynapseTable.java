@@ -2,7 +2,7 @@ package io.entrain.network;
 
 import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
-import java.util.Arrays;
+import io.entrain.engine.linalg.Vectors;
 import java.util.stream.IntStream;
 
 /**
@@ -56,8 +56,6 @@ public record SynapseTable(NeuronRange rows, int[] offsets, int[] partners, Real
 
   /** A copy of the weights, to be changed for {@link #withWeights}. */
   public double[] copyOfWeights() {
-    double[] copy = new double[synapses()];
-    Arrays.setAll(copy, weights::get);
-    return copy;
+    return Vectors.of(synapses(), weights::get);
   }
 }

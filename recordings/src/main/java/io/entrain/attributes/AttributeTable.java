@@ -3,6 +3,7 @@ package io.entrain.attributes;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.config.expression.ValueException;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -215,7 +216,7 @@ public final class AttributeTable implements Condition.Columns {
   }
 
   public double[] numbers(String column) {
-    return IntStream.range(0, rows).mapToDouble(row -> number(column, row)).toArray();
+    return Vectors.of(rows, row -> number(column, row));
   }
 
   /** A table with some of the rows, in the given order; -1: an empty row. */

@@ -1,6 +1,7 @@
 package io.entrain.recordings;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +23,7 @@ public record CellTypes(int[] signs) {
 
   /** The types of some neurons, in this order. */
   public CellTypes select(int[] neurons) {
-    return new CellTypes(Arrays.stream(neurons).map(neuron -> signs[neuron]).toArray());
+    return new CellTypes(Vectors.select(signs, neurons));
   }
 
   /** Whether a weight from a neuron has the opposite of its sign. */

@@ -30,8 +30,7 @@ public record TrialSpikes(double periodMs, int[] tasks, int[] folds, int[] count
     for (int i = 0; i < trials; i++) {
       offsets[i + 1] = offsets[i] + counts[i];
     }
-    double[] starts = new double[trials];
-    Arrays.setAll(starts, i -> i * periodMs);
+    double[] starts = Vectors.of(trials, i -> i * periodMs);
     double[] stops = Arrays.stream(starts).map(start -> start + periodMs).toArray();
     int[][] ofSpike = new int[trials][];
     writer.attribute("/", SpikeDatasets.COUNT, session.neurons().length);

@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.config.upgrade.EarlierLearningCurves;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.LineReader;
@@ -105,8 +106,7 @@ final class LearningCurveCsv {
 
   /** {@code first}: the first column of the validation. */
   private static @Nullable Validation validation(String[] fields, int first) {
-    double[] numbers = new double[VALIDATION_COLUMNS.size()];
-    Arrays.setAll(numbers, i -> number(fields[first + i]));
+    double[] numbers = Vectors.of(VALIDATION_COLUMNS.size(), i -> number(fields[first + i]));
     if (Arrays.stream(numbers).allMatch(Double::isNaN)) {
       return null;
     }

@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.LineReader;
@@ -95,11 +96,7 @@ final class LearningCurveHdf5 {
     }
     try {
       List<Double> last = required(Objects.requireNonNull(loops).next()).correlations().last();
-      double[] correlations = new double[tasks];
-      for (int task = 0; task < tasks; task++) {
-        correlations[task] = task < last.size() ? last.get(task) : Double.NaN;
-      }
-      return correlations;
+      return Vectors.of(tasks, task -> task < last.size() ? last.get(task) : Double.NaN);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

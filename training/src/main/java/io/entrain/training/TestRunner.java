@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.learning.InputLists;
 import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.input.TrialCurrents;
@@ -188,12 +189,10 @@ public final class TestRunner {
     }, _ -> {});
     List<double[]> fits = IntStream.range(0, tasks)
         .mapToObj(task -> meter.sums(task).correlations(followers(task), Optional.empty()).meanOfTrials()).toList();
-    double[] mean = IntStream.range(0, units.allNeurons())
-        .mapToDouble(
-            neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
-                ? Double.NaN
-                : fits.stream().mapToDouble(task -> Double.isNaN(task[neuron]) ? 0 : task[neuron]).average().orElse(Double.NaN))
-        .toArray();
+    double[] mean = Vectors.of(
+        units.allNeurons(), neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
+            ? Double.NaN
+            : fits.stream().mapToDouble(task -> Double.isNaN(task[neuron]) ? 0 : task[neuron]).average().orElse(Double.NaN));
     return ShownNeurons.choose(mean, attributes, config.seed());
   }
 

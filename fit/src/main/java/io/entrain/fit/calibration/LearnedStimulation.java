@@ -82,13 +82,10 @@ public record LearnedStimulation(BitSet sources, List<int[]> areas, List<Sample>
    */
   static double[] shrink(double[] measuredHz, double[] expectedHz, double seconds) {
     double factor = Vectors.mean(measuredHz) / Math.max(Double.MIN_NORMAL, Vectors.mean(expectedHz));
-    double[] differences = new double[measuredHz.length];
-    Arrays.setAll(differences, i -> Math.sqrt(measuredHz[i]) - Math.sqrt(factor * expectedHz[i]));
+    double[] differences = Vectors.of(measuredHz.length, i -> Math.sqrt(measuredHz[i]) - Math.sqrt(factor * expectedHz[i]));
     double byNoise = (measuredHz.length - 1) * noise(seconds);
     double squares = Vectors.dot(differences, differences);
     double kept = squares > byNoise ? 1 - byNoise / squares : 0;
-    double[] shrunkHz = new double[measuredHz.length];
-    Arrays.setAll(shrunkHz, i -> kept * measuredHz[i] + (1 - kept) * factor * expectedHz[i]);
-    return shrunkHz;
+    return Vectors.of(measuredHz.length, i -> kept * measuredHz[i] + (1 - kept) * factor * expectedHz[i]);
   }
 }

@@ -77,8 +77,7 @@ public record PilotErrors(
     for (int neuron = 0; neuron < targets.neurons(); neuron++) {
       double[] wanted = control.timeCourse(neuron);
       double[] error = controlExcess.timeCourse(neuron);
-      double[] simulated = new double[wanted.length];
-      Arrays.setAll(simulated, sample -> wanted[sample] > 0 ? wanted[sample] + error[sample] : 0);
+      double[] simulated = Vectors.of(wanted.length, sample -> wanted[sample] > 0 ? wanted[sample] + error[sample] : 0);
       wantedHz[neuron] = Vectors.mean(wanted);
       modelHz[neuron] = Vectors.mean(simulated);
     }

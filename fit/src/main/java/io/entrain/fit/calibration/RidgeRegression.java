@@ -25,7 +25,7 @@ public final class RidgeRegression {
    */
   public RidgeRegression(double[][] samples, double[] penalties) {
     int count = samples.length;
-    double[][] scaled = Arrays.stream(samples).map(row -> IntStream.range(0, row.length).mapToDouble(i -> row[i] / penalties[i]).toArray())
+    double[][] scaled = Arrays.stream(samples).map(row -> Vectors.of(row.length, i -> row[i] / penalties[i]))
         .toArray(double[][]::new);
     double[][] columns = CommonOps_DDRM.transpose(new DMatrixRMaj(samples), null).get2DData();
     double[][] kernel = Parallel.map(count, row -> Vectors.combination(columns, scaled[row])).toArray(double[][]::new);

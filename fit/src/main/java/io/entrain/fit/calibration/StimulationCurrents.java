@@ -1,6 +1,7 @@
 package io.entrain.fit.calibration;
 
 import io.entrain.engine.linalg.Roots;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.TransferFunction;
 import io.entrain.recordings.CellTypes;
 import io.entrain.recordings.ConvertedRecording.Session;
@@ -178,8 +179,8 @@ public final class StimulationCurrents {
   /** The current that changes the mean rate of the stimulated neurons by this fraction, if their synaptic input stays as it is. */
   private double currentFor(Light light, double change) {
     int[] stimulated = light.circuit.stimulated();
-    double[] inputs = new double[stimulated.length];
-    Arrays.setAll(inputs, i -> draft.cells()[stimulated[i]].meanInput(meanHz(light, Stimulation::undisturbed, new int[] {stimulated[i]})));
+    double[] inputs = Vectors.of(
+        stimulated.length, i -> draft.cells()[stimulated[i]].meanInput(meanHz(light, Stimulation::undisturbed, new int[] {stimulated[i]})));
     double wantedHz = (1 + change) * totalHz(stimulated, i -> inputs[i]);
     double unit = draft.cells()[stimulated[0]].unit();
     double units =

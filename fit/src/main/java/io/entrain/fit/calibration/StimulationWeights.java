@@ -209,8 +209,6 @@ public final class StimulationWeights {
   }
 
   private static double[] meansHz(LearnedStimulation stimulation, int[] area, RateTable rates) {
-    double[] meansHz = new double[area.length];
-    Arrays.setAll(meansHz, i -> stimulation.mean(sample -> rates.hz(sample.task(), sample.row(), area[i])));
-    return meansHz;
+    return Vectors.of(area.length, i -> stimulation.mean(sample -> rates.hz(sample.task(), sample.row(), area[i])));
   }
 }

@@ -35,8 +35,7 @@ final class TargetCorrection {
 
   private TargetCorrection(Draft draft, RateTable excess) {
     RateTable wanted = draft.rates();
-    double[] minInputs = new double[wanted.neurons()];
-    Arrays.setAll(minInputs, neuron -> draft.cells()[neuron].meanInput(MIN_RATE_HZ));
+    double[] minInputs = Vectors.of(wanted.neurons(), neuron -> draft.cells()[neuron].meanInput(MIN_RATE_HZ));
     limits = Vectors.of(wanted.neurons(), neuron -> MAX_CHANGE * draft.cells()[neuron].unit());
     changes = new float[wanted.conditions()][wanted.bins()][wanted.neurons()];
     Parallel.forEach(wanted.bins(), bin -> {

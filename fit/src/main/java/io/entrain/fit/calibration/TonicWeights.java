@@ -33,8 +33,7 @@ final class TonicWeights {
     double[] weights = plastic.copyOfWeights();
     int[] sources = plastic.partners();
     Parallel.forEach(neurons, neuron -> {
-      double[] firstTargets = new double[control.conditions()];
-      Arrays.setAll(firstTargets, condition -> network.tasks().get(condition).targets().get(0, neuron));
+      double[] firstTargets = Vectors.of(control.conditions(), condition -> network.tasks().get(condition).targets().get(0, neuron));
       double lacking = Vectors.mean(firstTargets);
       for (int synapse = plastic.begin(neuron); synapse < plastic.end(neuron); synapse++) {
         lacking -= weights[synapse] * tracesPerMs[sources[synapse]];
@@ -58,8 +57,7 @@ final class TonicWeights {
 
   /** The rate of a neuron in the first bin, averaged over conditions. */
   private static double initialHz(RateTable rates, int neuron) {
-    double[] firstHz = new double[rates.conditions()];
-    Arrays.setAll(firstHz, condition -> rates.hz(condition, 0, neuron));
+    double[] firstHz = Vectors.of(rates.conditions(), condition -> rates.hz(condition, 0, neuron));
     return Vectors.mean(firstHz);
   }
 }

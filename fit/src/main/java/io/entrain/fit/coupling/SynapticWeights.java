@@ -2,6 +2,7 @@ package io.entrain.fit.coupling;
 
 import io.entrain.config.PopulationConfig;
 import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.SynapseTable;
@@ -28,7 +29,7 @@ public record SynapticWeights(double tauMs, double[][] incoming) {
   public static List<SynapticWeights> of(NetworkModel model, SynapseTable plastic, int[] neurons) {
     List<SynapticWeights> all = new ArrayList<>();
     SynapseConstants constants = model.constants().synapses();
-    double[] tausMs = Arrays.stream(neurons).mapToDouble(neuron -> constants.tauPlasMs()[neuron]).toArray();
+    double[] tausMs = Vectors.select(constants.tauPlasMs(), neurons);
     int[] targets = CouplingEstimator.targets(neurons.length);
     double[] none = new double[neurons.length];
     for (double tauMs : Arrays.stream(tausMs).distinct().toArray()) {

@@ -1,5 +1,6 @@
 package io.entrain.fit.data;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
@@ -116,9 +117,7 @@ public final class RateTable {
   /** A new array with the rates of one neuron in all bins, condition after condition. */
   public double[] timeCourse(int neuron) {
     int bins = bins();
-    double[] ratesHz = new double[conditions() * bins];
-    Arrays.setAll(ratesHz, sample -> hz(sample / bins, sample % bins, neuron));
-    return ratesHz;
+    return Vectors.of(conditions() * bins, sample -> hz(sample / bins, sample % bins, neuron));
   }
 
   /** A new matrix whose rows are the population vectors of all bins, condition after condition. */

@@ -7,6 +7,7 @@ import io.entrain.config.PluginConfig;
 import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.engine.linalg.BitSets;
 import io.entrain.engine.linalg.SparseMatrix;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.coupling.CouplingWeights;
 import io.entrain.fit.coupling.Couplings;
 import io.entrain.fit.design.FitDesign;
@@ -158,7 +159,7 @@ public final class CouplingStart {
 
   /** The mean spike traces of a group, 1/ms, and 0 for the other neurons. */
   private static double[] meanTraces(BitSet group, double[] ratesHz) {
-    return IntStream.range(0, ratesHz.length).mapToDouble(i -> group.get(i) ? ratesHz[i] / 1000 : 0).toArray();
+    return Vectors.of(ratesHz.length, i -> group.get(i) ? ratesHz[i] / 1000 : 0);
   }
 
   /** The penalty along the fluctuations, and on changes of the currents from the mean traces that are held. */

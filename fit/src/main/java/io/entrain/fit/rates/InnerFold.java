@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A fold of the cross-validation within the training trials.
@@ -63,7 +62,7 @@ record InnerFold(SpikeTrains trials, Psth training, Psth validation) {
         }
       }
     }
-    return IntStream.range(0, squares.length).mapToDouble(i -> Math.sqrt(squares[i] / Math.max(1, counts[i]))).toArray();
+    return Vectors.of(squares.length, i -> Math.sqrt(squares[i] / Math.max(1, counts[i])));
   }
 
   /**

@@ -83,8 +83,7 @@ record Psth(int rows, double rowMs, double[][] spikes, double[][] trials) {
   double[][] smoothedHz(double widthMs) {
     double[] meansHz = meanRatesHz();
     int reach = (int) Math.min(rows - 1, Math.ceil(EXTENT * widthMs / rowMs));
-    double[] kernel = new double[reach + 1];
-    Arrays.setAll(kernel, lag -> lag == 0 ? 1 : StrictMath.exp(-0.5 * StrictMath.pow(lag * rowMs / widthMs, 2)));
+    double[] kernel = Vectors.of(reach + 1, lag -> lag == 0 ? 1 : StrictMath.exp(-0.5 * StrictMath.pow(lag * rowMs / widthMs, 2)));
     double[][] ratesHz = new double[spikes.length][neurons()];
     for (int row = 0; row < ratesHz.length; row++) {
       double[] sums = ratesHz[row];

@@ -2,7 +2,6 @@ package io.entrain.fit.rates;
 
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.random.RandomStream;
-import java.util.Arrays;
 import org.ejml.data.DGrowArray;
 import org.ejml.data.DMatrixRMaj;
 import org.ejml.dense.row.CommonOps_DDRM;
@@ -55,8 +54,7 @@ public record TruncatedSvd(DMatrixRMaj scores, DMatrixRMaj loadings) {
     DMatrixRMaj rotation = new DMatrixRMaj(1, 1);
     DGrowArray squares = new DGrowArray();
     SingularOps_DDRM.svd(CommonOps_DDRM.multTransB(matrix, matrix, null), new DMatrixRMaj(1, 1), squares, rotation);
-    double[] factors = new double[matrix.numRows];
-    Arrays.setAll(factors, k -> squares.get(k) > MIN_POWER * squares.get(0) ? 1 / Math.sqrt(squares.get(k)) : 0);
+    double[] factors = Vectors.of(matrix.numRows, k -> squares.get(k) > MIN_POWER * squares.get(0) ? 1 / Math.sqrt(squares.get(k)) : 0);
     CommonOps_DDRM.multRows(factors, rotation);
     return product(rotation, matrix);
   }

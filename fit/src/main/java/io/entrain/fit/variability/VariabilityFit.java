@@ -77,7 +77,7 @@ public final class VariabilityFit {
       int[] kept = IntStream.range(synapses.begin(target), synapses.end(target))
           .filter(i -> synapses.weights().get(i) != 0 && sources[i] < sessions.length && sessions[sources[i]] == sessions[target])
           .toArray();
-      couplings.columns()[target] = Arrays.stream(kept).map(i -> sources[i]).toArray();
+      couplings.columns()[target] = Vectors.select(sources, kept);
       couplings.values()[target] = Arrays.stream(kept).mapToDouble(i -> retained * synapses.weights().get(i) / 1000).toArray();
     });
     return couplings;

@@ -5,12 +5,12 @@ import io.entrain.comparison.NeuronVariances;
 import io.entrain.comparison.Outliers;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.FitVerdict.Limit;
 import io.entrain.job.OptionNames;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -142,8 +142,7 @@ final class VerdictRules {
 
   /** The fewest neurons, from 0, with half of what the network misses against the baseline. */
   private static List<Integer> worst(NeuronVariances variances) {
-    double[] missing = new double[variances.byBaseline().length];
-    Arrays.setAll(missing, neuron -> variances.byBaseline()[neuron] - variances.byNetwork()[neuron]);
+    double[] missing = Vectors.of(variances.byBaseline().length, neuron -> variances.byBaseline()[neuron] - variances.byNetwork()[neuron]);
     return Outliers.largestParts(missing, RESIDUAL_FRACTION);
   }
 

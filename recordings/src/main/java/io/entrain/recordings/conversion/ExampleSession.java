@@ -1,6 +1,7 @@
 package io.entrain.recordings.conversion;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import io.entrain.recordings.SmoothingKernel;
@@ -98,7 +99,7 @@ public final class ExampleSession {
 
   /** A time in each trial, s from its beginning. */
   private static double[] times(double second) {
-    return IntStream.range(0, TRIALS).mapToDouble(trial -> trial * TRIAL_S + second).toArray();
+    return Vectors.of(TRIALS, trial -> trial * TRIAL_S + second);
   }
 
   private static int side(int trial) {

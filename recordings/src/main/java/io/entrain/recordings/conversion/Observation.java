@@ -73,8 +73,7 @@ final class Observation {
   private void findGaps(int[] trials, int[] units) {
     double[][] counts = Arrays.stream(units).mapToObj(unit -> counts(unit, trials)).toArray(double[][]::new);
     if (units.length >= MIN_POOLED) {
-      double[] pooled = new double[task.length];
-      Arrays.setAll(pooled, trial -> sumOfObserved(Arrays.stream(counts).mapToDouble(own -> own[trial])));
+      double[] pooled = Vectors.of(task.length, trial -> sumOfObserved(Arrays.stream(counts).mapToDouble(own -> own[trial])));
       emptyTrials.or(excludeSilence(units, trials, pooled));
     }
     if (!emptyTrials.isEmpty()) {

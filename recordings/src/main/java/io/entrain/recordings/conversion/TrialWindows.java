@@ -10,7 +10,6 @@ import io.entrain.recordings.session.Trials;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
-import java.util.stream.IntStream;
 
 /**
  * Where the windows of the trials lie in the session, which decides whether two trials share activity. All times are NaN if they are not
@@ -54,7 +53,7 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
     double[] usedS = Vectors.select(startsS, times.choice().kept());
     if (Arrays.stream(usedS).distinct().count() == usedS.length && spanASession(usedS, window, MIN_SESSION_WINDOWS)) {
       double[] ownS = trials.event(Trials.START);
-      return around(IntStream.range(0, zeroS.length).mapToDouble(trial -> zeroS[trial] - ownS[trial] + startsS[trial]).toArray(), window);
+      return around(Vectors.of(zeroS.length, trial -> zeroS[trial] - ownS[trial] + startsS[trial]), window);
     }
     return around(recording instanceof SpikeRecording ? zeroS : Arrays.stream(zeroS).map(_ -> Double.NaN).toArray(), window);
   }

@@ -1,6 +1,7 @@
 package io.entrain.recordings.session;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 
 /**
@@ -62,8 +63,8 @@ public record BinnedRecording(
   /** The same activity of separate trials, whose time axis shows 0 at an event. The trials end with their last bin. */
   public BinnedRecording withZero(String event) {
     double[] zeros = trials.event(event);
-    double[] stops = new double[zeros.length];
-    Arrays.setAll(stops, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
+    double[] stops =
+        Vectors.of(zeros.length, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
     Trials ended = new Trials(trials.table().with(Trials.STOP, stops), trials.secondsPerUnit());
     return new BinnedRecording(units, ended, zeros, segments, binWidthS, bins, counts);
   }
@@ -109,7 +110,7 @@ public record BinnedRecording(
         }
       }
     }
-    double[] zeros = Arrays.stream(parts).mapToDouble(part -> zeroS[part]).toArray();
+    double[] zeros = Vectors.select(zeroS, parts);
     return new BinnedRecording(units.select(chosenUnits), trials.select(chosenTrials), zeros, segments, binWidthS, bins, own);
   }
 

@@ -1,10 +1,10 @@
 package io.entrain.recordings.session;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Reads durations as pandas writes them, such as {@code 0 days 00:01:02.5}. */
 final class Durations {
@@ -16,7 +16,7 @@ final class Durations {
   static AttributeTable toNumbers(AttributeTable table, double secondsPerUnit) {
     AttributeTable converted = table;
     for (String column : table.columns()) {
-      double[] seconds = IntStream.range(0, table.rows()).mapToDouble(row -> seconds(table.text(column, row))).toArray();
+      double[] seconds = Vectors.of(table.rows(), row -> seconds(table.text(column, row)));
       if (Arrays.stream(seconds).anyMatch(Double::isFinite)) {
         double unit = Spelling.secondsPerUnit(column, secondsPerUnit);
         converted = converted.with(column, Arrays.stream(seconds).map(time -> Math.rint(time / unit * 1e9) / 1e9).toArray());

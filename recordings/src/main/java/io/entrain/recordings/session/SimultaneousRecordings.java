@@ -157,6 +157,6 @@ public final class SimultaneousRecordings {
 
   private static double[] shiftsS(Trials trials, double periodS) {
     double[] startsS = trials.event(Trials.START);
-    return IntStream.range(0, startsS.length).mapToDouble(trial -> (trial + 1) * periodS - startsS[trial]).toArray();
+    return Vectors.of(startsS.length, trial -> (trial + 1) * periodS - startsS[trial]);
   }
 }

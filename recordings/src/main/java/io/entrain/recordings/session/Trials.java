@@ -3,6 +3,7 @@ package io.entrain.recordings.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -59,8 +60,7 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
       return new Trials(named, secondsPerUnit);
     }
     double factor = Spelling.secondsPerUnit(duration.get(), secondsPerUnit) / secondsPerUnit;
-    double[] stops = new double[table.rows()];
-    Arrays.setAll(stops, trial -> named.number(START, trial) + table.number(duration.get(), trial) * factor);
+    double[] stops = Vectors.of(table.rows(), trial -> named.number(START, trial) + table.number(duration.get(), trial) * factor);
     return new Trials(named.with(STOP, stops), secondsPerUnit);
   }
 
@@ -105,7 +105,7 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   }
 
   public Trials select(int[] rows) {
-    double[] clocks = clockS.length == 0 ? clockS : Arrays.stream(rows).mapToDouble(row -> clockS[row]).toArray();
+    double[] clocks = clockS.length == 0 ? clockS : Vectors.select(clockS, rows);
     return new Trials(table.select(rows), secondsPerUnit, clocks);
   }
 
@@ -139,12 +139,10 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   }
 
   private double[] times(String column, double unit) {
-    double[] times = new double[count()];
-    Arrays.setAll(
-        times, trial -> table.has(column)
+    return Vectors.of(
+        count(), trial -> table.has(column)
             ? table.number(column, trial) * unit + clockS(trial)
             : Double.NaN);
-    return times;
   }
 
   /** The share of times that are between the beginning and the end of their trial; 0 if these are not known. */
@@ -195,14 +193,13 @@ public record Trials(AttributeTable table, double secondsPerUnit, double[] clock
   public Optional<Trials> withBeginnings(String column) {
     double[] starts = event(START);
     double[] times = event(column);
-    double[] sums = new double[times.length];
-    Arrays.setAll(sums, trial -> times[trial] + starts[trial] - clockS(trial));
+    double[] sums = Vectors.of(times.length, trial -> times[trial] + starts[trial] - clockS(trial));
     if (column.equals(START) || !(inTrials(sums) >= MOST && inTrials(times) < 1 - MOST + 1.0 / Math.max(1, count()))) {
       return Optional.empty();
     }
     double unit = unit(column);
     AttributeTable moved =
-        table.with(column, IntStream.range(0, count()).mapToDouble(i -> rounded((sums[i] - clockS(i)) / unit)).toArray());
+        table.with(column, Vectors.of(count(), i -> rounded((sums[i] - clockS(i)) / unit)));
     return Optional.of(new Trials(moved, secondsPerUnit, clockS));
   }
 

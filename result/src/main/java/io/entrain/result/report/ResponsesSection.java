@@ -49,7 +49,7 @@ final class ResponsesSection {
     tasks = psths.modelHz().length;
     columns = Math.min(MAX_COLUMNS, psths.modelHz()[0].length);
     int neurons = Math.min(psths.modelHz()[0][0].length, psths.heldOutHz()[0][0].length);
-    reliabilities = IntStream.range(0, neurons).mapToDouble(halves::reliability).toArray();
+    reliabilities = Vectors.of(neurons, halves::reliability);
     reliable = Arrays.stream(reliabilities).filter(reliability -> reliability >= MIN_RELIABILITY).count();
     int[] ranked = IntStream.range(0, neurons).boxed().sorted(Comparator.comparingDouble(neuron -> -reliabilities[neuron]))
         .limit(Math.max(MIN_NEURONS, reliable)).mapToInt(Integer::intValue).toArray();

@@ -3,6 +3,7 @@ package io.entrain.result.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.engine.linalg.Vectors;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -109,10 +110,8 @@ final class Series {
 
   /** The means in so many consecutive parts, which are at most as many as the values. */
   static double[] binned(double[] values, int parts) {
-    double[] means = new double[parts];
-    Arrays.setAll(
-        means,
+    return Vectors.of(
+        parts,
         part -> Arrays.stream(values, part * values.length / parts, (part + 1) * values.length / parts).average().orElse(Double.NaN));
-    return means;
   }
 }

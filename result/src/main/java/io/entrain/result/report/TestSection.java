@@ -110,13 +110,13 @@ final class TestSection {
   private double[] mean(java.util.function.Function<TestCorrelations, double[]> measure) {
     List<double[]> tasks = results.correlations().stream().map(measure).toList();
     int neurons = tasks.stream().mapToInt(values -> values.length).min().orElse(0);
-    double[] mean = new double[RecordedUnits.of(results.attributes(), neurons).count()];
-    Arrays.setAll(mean, neuron -> tasks.stream().mapToDouble(values -> values[neuron]).average().orElse(Double.NaN));
-    return mean;
+    return Vectors.of(
+        RecordedUnits.of(results.attributes(), neurons).count(),
+        neuron -> tasks.stream().mapToDouble(values -> values[neuron]).average().orElse(Double.NaN));
   }
 
   private static double[] select(double[] values, int[] neurons) {
-    return values.length == 0 ? values : Arrays.stream(neurons).mapToDouble(neuron -> values[neuron]).toArray();
+    return values.length == 0 ? values : Vectors.select(values, neurons);
   }
 
   /** All neurons, or as many as the table can have, at equal distances in the order of {@code values}. */

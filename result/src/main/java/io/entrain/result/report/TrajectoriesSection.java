@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.comparison.ComparedRates;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.ejml.data.DGrowArray;
@@ -29,10 +30,9 @@ final class TrajectoriesSection {
     tasks = Math.min(MAX_TASKS, recorded.length);
     rowsPerBin = Math.ceilDiv(recorded[0].length, MAX_BINS);
     bins = recorded[0].length / rowsPerBin;
-    meansHz = IntStream.range(0, recorded[0][0].length).mapToDouble(
-        neuron -> IntStream.range(0, tasks).boxed()
-            .flatMapToDouble(task -> Arrays.stream(rates.recordedHz(task, neuron))).filter(Double::isFinite).average().orElse(0))
-        .toArray();
+    meansHz = Vectors.of(
+        recorded[0][0].length, neuron -> IntStream.range(0, tasks).boxed()
+            .flatMapToDouble(task -> Arrays.stream(rates.recordedHz(task, neuron))).filter(Double::isFinite).average().orElse(0));
   }
 
   /** The times, and for each component its share of the variance and both time courses in each of the first tasks. */
@@ -48,7 +48,7 @@ final class TrajectoriesSection {
     DGrowArray variances = new DGrowArray();
     SingularOps_DDRM.svd(products, new DMatrixRMaj(1, 1), variances, courses);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.set("times_ms", Series.numbers(IntStream.range(0, bins).mapToDouble(bin -> (bin + 0.5) * rowsPerBin * rowMs).toArray()));
+    json.set("times_ms", Series.numbers(Vectors.of(bins, bin -> (bin + 0.5) * rowsPerBin * rowMs)));
     ArrayNode components = json.putArray("components");
     for (int k = 0; k < Math.min(COMPONENTS, Math.min(tasks * bins, meansHz.length)) && variances.get(k) > 0; k++) {
       DMatrixRMaj direction = CommonOps_DDRM.mult(CommonOps_DDRM.extractRow(courses, k, null), recorded, null);

@@ -12,6 +12,7 @@ import io.entrain.config.GlifConfig;
 import io.entrain.config.LifConfig;
 import io.entrain.config.PluginCellConfig;
 import io.entrain.config.PopulationConfig;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.training.plugin.PluginLoader;
 
@@ -66,10 +67,6 @@ public final class ConstantsFactory {
   }
 
   private static double[] byPopulation(PopulationConfig population, double excitatory, double inhibitory) {
-    double[] values = new double[population.neurons()];
-    for (int neuron = 0; neuron < values.length; neuron++) {
-      values[neuron] = population.isExcitatory(neuron) ? excitatory : inhibitory;
-    }
-    return values;
+    return Vectors.of(population.neurons(), neuron -> population.isExcitatory(neuron) ? excitatory : inhibitory);
   }
 }

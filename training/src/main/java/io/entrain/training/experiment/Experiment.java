@@ -7,6 +7,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.ExpectedTraces;
@@ -27,7 +28,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -284,8 +284,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     List<RealArray> rows = new ArrayList<>();
     for (Stimulation each : stimulations) {
       for (double value : DoubleStream.concat(DoubleStream.of(each.fromMs() + 1, each.toMs() + 1), each.current().stream()).toArray()) {
-        double[] row = new double[neurons];
-        Arrays.setAll(row, neuron -> each.stimulates(neuron) ? value : 0);
+        double[] row = Vectors.of(neurons, neuron -> each.stimulates(neuron) ? value : 0);
         rows.add(new RealArray.Float64(row));
       }
     }

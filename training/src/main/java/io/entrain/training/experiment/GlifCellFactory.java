@@ -7,6 +7,7 @@ import io.entrain.config.GlifConfig.AfterSpikeCurrent;
 import io.entrain.config.GlifConfig.ResetRules;
 import io.entrain.config.NeuronValues;
 import io.entrain.config.PopulationConfig;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 
 /** Computes the constants of generalised leaky integrate-and-fire neurons from their parameters. */
@@ -45,8 +46,7 @@ public final class GlifCellFactory {
 
   private GlifModel.Reset reset(ResetRules rules, double[] restingPotential) {
     double[] drop = values("delta_v", rules.potentialDrop());
-    double[] offset = new double[neurons];
-    Arrays.setAll(offset, neuron -> restingPotential[neuron] - drop[neuron]);
+    double[] offset = Vectors.of(neurons, neuron -> restingPotential[neuron] - drop[neuron]);
     return new GlifModel.Reset(offset, values("f_v", rules.potentialFactor()), restingPotential);
   }
 

@@ -6,6 +6,7 @@ import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.engine.simulation.StimulusRows;
 import io.entrain.engine.simulation.TableNoise;
@@ -131,8 +132,8 @@ public final class RandomTrialInputs implements TrialInputs {
     if (training || stimulation.current().isEmpty()) {
       return NeuronPerturbation.holding(first, last, stimulation.neurons(), config.population().neurons());
     }
-    double[] drive = new double[config.population().neurons()];
-    Arrays.setAll(drive, neuron -> stimulation.stimulates(neuron) ? stimulation.current().getAsDouble() : 0);
+    double[] drive =
+        Vectors.of(config.population().neurons(), neuron -> stimulation.stimulates(neuron) ? stimulation.current().getAsDouble() : 0);
     return new NeuronPerturbation(first, last, drive, new BitSet());
   }
 

@@ -1,10 +1,10 @@
 package io.entrain.training.experiment;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.recordings.Stimulation;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Inputs of one task, in the precision of the state.
@@ -62,6 +62,6 @@ public record TaskTables(
   public double[] withoutHeld(double[] ofNeurons) {
     return stimulation.isEmpty()
         ? ofNeurons
-        : IntStream.range(0, ofNeurons.length).mapToDouble(neuron -> isHeld(neuron) ? Double.NaN : ofNeurons[neuron]).toArray();
+        : Vectors.of(ofNeurons.length, neuron -> isHeld(neuron) ? Double.NaN : ofNeurons[neuron]);
   }
 }

@@ -1,6 +1,6 @@
 package io.entrain.training.metrics;
 
-import java.util.Arrays;
+import io.entrain.engine.linalg.Vectors;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -26,7 +26,7 @@ public record ExplainedVariance(double[] errors, double[] variances) {
 
   /** The explained share of each response; NaN if it does not vary or does not count. */
   public double[] shares() {
-    return IntStream.range(0, errors.length).mapToDouble(i -> variances[i] > 0 ? 1 - errors[i] / variances[i] : Double.NaN).toArray();
+    return Vectors.of(errors.length, i -> variances[i] > 0 ? 1 - errors[i] / variances[i] : Double.NaN);
   }
 
   /** The explained share of the variance of all responses together; NaN if there is none. */
@@ -49,6 +49,6 @@ public record ExplainedVariance(double[] errors, double[] variances) {
 
   public ExplainedVariance select(int[] responses) {
     return new ExplainedVariance(
-        Arrays.stream(responses).mapToDouble(i -> errors[i]).toArray(), Arrays.stream(responses).mapToDouble(i -> variances[i]).toArray());
+        Vectors.select(errors, responses), Vectors.select(variances, responses));
   }
 }

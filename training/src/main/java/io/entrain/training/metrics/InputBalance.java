@@ -2,12 +2,12 @@ package io.entrain.training.metrics;
 
 import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -56,7 +56,7 @@ public record InputBalance(double[] excitation, double[] inhibition) {
   /** The values of some neurons, in this order. */
   public InputBalance ofNeurons(int[] chosen) {
     return new InputBalance(
-        Arrays.stream(chosen).mapToDouble(i -> excitation[i]).toArray(), Arrays.stream(chosen).mapToDouble(i -> inhibition[i]).toArray());
+        Vectors.select(excitation, chosen), Vectors.select(inhibition, chosen));
   }
 
   /** Takes the values of a range of neurons from another balance. */
@@ -77,10 +77,9 @@ public record InputBalance(double[] excitation, double[] inhibition) {
   }
 
   private static double[] average(List<double[]> tasks, int neurons) {
-    return IntStream.range(0, neurons)
-        .mapToDouble(
-            neuron -> tasks.stream().mapToDouble(task -> neuron < task.length ? task[neuron] : Double.NaN).average().orElse(Double.NaN))
-        .toArray();
+    return Vectors.of(
+        neurons,
+        neuron -> tasks.stream().mapToDouble(task -> neuron < task.length ? task[neuron] : Double.NaN).average().orElse(Double.NaN));
   }
 
   /** Adds the balance in each task to a file. */

@@ -3,6 +3,7 @@ package io.entrain.training.metrics;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.training.metrics.SpikeLog.Chunk;
@@ -128,7 +129,7 @@ final class NwbUnits {
   }
 
   private double[] boundaries(int offset) {
-    return IntStream.range(0, log.trials()).mapToDouble(trial -> log.startMs(trial + offset) / 1000).toArray();
+    return Vectors.of(log.trials(), trial -> log.startMs(trial + offset) / 1000);
   }
 
   /** Divides the units into ranges that are sorted at a time; returns the first unit of each, and the number of units. */

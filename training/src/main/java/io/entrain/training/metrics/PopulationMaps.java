@@ -1,10 +1,10 @@
 package io.entrain.training.metrics;
 
 import io.entrain.attributes.Indices;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SmoothingKernel;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
-import java.util.stream.IntStream;
 
 /**
  * Responses of many neurons as heat maps, with a row for each neuron. All maps have the same order: by the time of the highest target rate
@@ -29,7 +29,7 @@ public record PopulationMaps(int[] neurons, double[][][] targets, double[][][] m
     double[][][] reference = known ? targets : model;
     int[] order = order(reference[0]);
     return new PopulationMaps(
-        IntStream.of(order).map(row -> rates.neurons()[row]).toArray(), known ? shares(targets, reference, order) : new double[0][][],
+        Vectors.select(rates.neurons(), order), known ? shares(targets, reference, order) : new double[0][][],
         shares(model, reference, order));
   }
 

@@ -1,5 +1,6 @@
 package io.entrain.training.metrics;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SmoothingKernel;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,12 +40,10 @@ public record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
       }
     }
     int trials = results.trials();
-    double[] times = new double[bins];
-    Arrays.setAll(times, bin -> (bin + 0.5) * binMs);
+    double[] times = Vectors.of(bins, bin -> (bin + 0.5) * binMs);
     double[] mean = Arrays.stream(sum).map(total -> total / trials).toArray();
-    double[] sem = new double[bins];
-    Arrays.setAll(
-        sem, bin -> trials > 1
+    double[] sem = Vectors.of(
+        bins, bin -> trials > 1
             ? Math.sqrt(Math.max(0, squares[bin] / trials - mean[bin] * mean[bin]) / (trials - 1))
             : Double.NaN);
     return new SmoothedRates(times, mean, sem);
@@ -58,11 +57,9 @@ public record SmoothedRates(double[] timesMs, double[] meanHz, double[] semHz) {
     SmoothingKernel kernel = results.overview().smoothing();
     double[] fits = Arrays.stream(positions)
         .mapToDouble(neuron -> {
-          double[] ofTasks = IntStream.range(0, results.tasks().size())
-              .mapToDouble(
-                  task -> TargetCorrelation
-                      .of(results.tasks().get(task).targetRateHz(neuron), of(results, task, neuron, kernel).meanHz()))
-              .toArray();
+          double[] ofTasks = Vectors.of(
+              results.tasks().size(), task -> TargetCorrelation
+                  .of(results.tasks().get(task).targetRateHz(neuron), of(results, task, neuron, kernel).meanHz()));
           return Arrays.stream(ofTasks).allMatch(Double::isNaN)
               ? -1
               : Arrays.stream(ofTasks).map(fit -> Double.isNaN(fit) ? 0 : fit).average().orElse(-1);

@@ -2,6 +2,7 @@ package io.entrain.training.metrics;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.AtomicFile;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
@@ -57,7 +58,7 @@ public final class SpikeFile {
     this.origin = origin;
     chunks = log.chunks();
     offsets = log.offsets();
-    starts = IntStream.range(0, log.trials()).mapToDouble(log::startMs).toArray();
+    starts = Vectors.of(log.trials(), log::startMs);
     tasks = IntStream.range(0, log.trials()).map(trial -> trial / origin.trials()).toArray();
   }
 

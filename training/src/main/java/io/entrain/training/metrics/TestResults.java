@@ -3,6 +3,7 @@ package io.entrain.training.metrics;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.training.checkpoint.WeightsId;
 import java.util.Arrays;
 import java.util.List;
@@ -167,10 +168,6 @@ public record TestResults(
   }
 
   private static double[] column(float[][] table, int neuron) {
-    double[] column = new double[table.length];
-    for (int row = 0; row < table.length; row++) {
-      column[row] = table[row][neuron];
-    }
-    return column;
+    return Vectors.of(table.length, row -> table[row][neuron]);
   }
 }

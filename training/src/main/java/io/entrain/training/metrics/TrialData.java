@@ -1,6 +1,7 @@
 package io.entrain.training.metrics;
 
 import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.Vectors;
 import java.util.List;
 
 /** Time series of one neuron from test results, with one value per row of the target. */
@@ -9,11 +10,7 @@ public final class TrialData {
 
   /** Times of the rows, in ms after the end of the stimulus: row n (from 1) is at {@code n * learnEvery}. */
   public static double[] rowTimesMs(TestResults results, int task) {
-    double[] times = new double[results.tasks().get(task).rows()];
-    for (int row = 0; row < times.length; row++) {
-      times[row] = (row + 1) * results.timing().learnEveryMs();
-    }
-    return times;
+    return Vectors.of(results.tasks().get(task).rows(), row -> (row + 1) * results.timing().learnEveryMs());
   }
 
   public static double timeMs(TestResults results, int step) {

@@ -1,5 +1,6 @@
 package io.entrain.training.verify;
 
+import io.entrain.engine.linalg.Vectors;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,10 +15,7 @@ final class CaseOutcome {
   }
 
   CaseOutcome with(String name, int[] values) {
-    double[] exact = new double[values.length];
-    for (int i = 0; i < values.length; i++) {
-      exact[i] = values[i];
-    }
+    double[] exact = Vectors.of(values.length, i -> values[i]);
     return with(name, exact);
   }
 

@@ -2,6 +2,7 @@ package io.entrain.training.verify;
 
 import io.entrain.config.RollingWindow;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.RollingAverage;
 import io.entrain.engine.simulation.TrialObserver;
@@ -70,8 +71,8 @@ final class CaseTrialRecorder implements TrialObserver {
 
   /** Results that every trial has. */
   CaseOutcome trial() {
-    double[] balanced = new double[neurons];
-    Arrays.setAll(balanced, i -> table(lastCurrents, SynapticCurrent.TOTAL)[i] - table(lastCurrents, SynapticCurrent.PLASTIC)[i]);
+    double[] balanced =
+        Vectors.of(neurons, i -> table(lastCurrents, SynapticCurrent.TOTAL)[i] - table(lastCurrents, SynapticCurrent.PLASTIC)[i]);
     return new CaseOutcome()
         .with(spikes())
         .with("u_rollave", table(averages, SynapticCurrent.TOTAL))

@@ -1,5 +1,6 @@
 package io.entrain.recordings.session.bins;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.reading.Axes;
 import io.entrain.recordings.session.reading.PossibleAxes;
 import io.entrain.recordings.session.reading.ReadingOptions;
@@ -36,8 +37,7 @@ public record BinnedTable(String name, long[] shape, double[] values) {
     int unitStride = axes.stride(Axes.UNIT, shape);
     int bins = axes.length(Axes.TIME, shape);
     int units = axes.length(Axes.UNIT, shape);
-    double[] own = new double[bins * units];
-    Arrays.setAll(own, i -> values[first + i / units * binStride + i % units * unitStride]);
+    double[] own = Vectors.of(bins * units, i -> values[first + i / units * binStride + i % units * unitStride]);
     return new NumberGrid(new long[] {bins, units}, own);
   }
 }

@@ -150,7 +150,7 @@ record RowTrials(SpikeLabels clocks, double[] timesS, Trials trials) {
           "the times in each " + clocks.name() + " neither count from one event, nor follow those of the others; count them from the "
               + "beginning of each trial, or give a table with these beginnings as start_time with --trials");
     }
-    return IntStream.range(0, timesS.length).mapToDouble(row -> timesS[row] - startsS[clocks.code(row)]).toArray();
+    return Vectors.of(timesS.length, row -> timesS[row] - startsS[clocks.code(row)]);
   }
 
   boolean haveOwnClocks() {

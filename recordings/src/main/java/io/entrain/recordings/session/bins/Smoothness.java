@@ -1,5 +1,6 @@
 package io.entrain.recordings.session.bins;
 
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -60,8 +61,7 @@ public final class Smoothness {
         .toArray(double[][]::new);
     double[] ofRows = Arrays.stream(part).mapToDouble(row -> Arrays.stream(row).average().orElse(0)).toArray();
     double[] ofColumns =
-        IntStream.range(0, width).mapToDouble(column -> Arrays.stream(part).mapToDouble(row -> row[column]).average().orElse(0))
-            .toArray();
+        Vectors.of(width, column -> Arrays.stream(part).mapToDouble(row -> row[column]).average().orElse(0));
     double mean = Arrays.stream(ofRows).average().orElse(0);
     for (int row = 0; row < height; row++) {
       for (int column = 0; column < width; column++) {

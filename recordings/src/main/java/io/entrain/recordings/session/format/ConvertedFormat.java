@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.entrain.attributes.AttributeDatasets;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.recordings.session.BinnedRecording;
@@ -130,8 +131,7 @@ final class ConvertedFormat implements RecordingFormat {
     double longestS =
         IntStream.range(0, trials.count()).mapToDouble(trial -> stopsS[trial] - startsS[trial]).filter(Double::isFinite).max().orElse(0);
     double spacingS = Math.ceil(3 * (windowS(file) + longestS));
-    double[] clocksS = new double[trials.count()];
-    Arrays.setAll(clocksS, trial -> (trial + 1) * spacingS - windowsS[trial]);
+    double[] clocksS = Vectors.of(trials.count(), trial -> (trial + 1) * spacingS - windowsS[trial]);
     return new Trials(trials.table(), trials.secondsPerUnit(), clocksS);
   }
 

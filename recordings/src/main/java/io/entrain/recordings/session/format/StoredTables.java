@@ -1,5 +1,6 @@
 package io.entrain.recordings.session.format;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.hdf5.Hdf5File;
@@ -286,8 +287,7 @@ public final class StoredTables implements AutoCloseable {
 
     @Override
     public Table table(String array) {
-      double[] hz = new double[recording.counts().length];
-      Arrays.setAll(hz, i -> recording.counts()[i] / recording.binWidthS());
+      double[] hz = Vectors.of(recording.counts().length, i -> recording.counts()[i] / recording.binWidthS());
       return new LoadedTable(shape(array), hz);
     }
 

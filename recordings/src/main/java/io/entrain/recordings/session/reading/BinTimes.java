@@ -3,6 +3,7 @@ package io.entrain.recordings.session.reading;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import io.entrain.recordings.session.Segments;
 import io.entrain.recordings.session.Spelling;
@@ -35,7 +36,7 @@ public record BinTimes(double binWidthS, Segments segments) {
   public static BinTimes of(Path file, double[] times, IntFunction<String> place, double roundingS, ReadingLog log) {
     int last = times.length - 1;
     double mean = (times[last] - times[0]) / last;
-    double[] steps = IntStream.range(0, last).mapToDouble(i -> times[i + 1] - times[i]).toArray();
+    double[] steps = Vectors.of(last, i -> times[i + 1] - times[i]);
     if (mean > 0 && Arrays.stream(steps).allMatch(step -> Math.abs(step - mean) <= TOLERANCE * mean)) {
       double rounded = Math.rint(mean * 1e7) / 1e7;
       return new BinTimes(Math.abs(rounded - mean) * last < TOLERANCE * mean ? rounded : mean, Segments.from(times[0]));

@@ -2,6 +2,7 @@ package io.entrain.recordings.session.reading;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.BinnedRecording;
 import io.entrain.recordings.session.PlausibilityChecks.Finding;
 import io.entrain.recordings.session.Recording;
@@ -151,7 +152,7 @@ public final class Misreading {
   private static double medianLengthS(Trials trials) {
     double[] starts = trials.event(Trials.START);
     double[] stops = trials.event(Trials.STOP);
-    return Quantiles.of(IntStream.range(0, starts.length).mapToDouble(trial -> stops[trial] - starts[trial]).toArray()).median();
+    return Quantiles.of(Vectors.of(starts.length, trial -> stops[trial] - starts[trial])).median();
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotations of Error Prone are no dependency

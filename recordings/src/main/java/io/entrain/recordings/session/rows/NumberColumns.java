@@ -2,10 +2,10 @@ package io.entrain.recordings.session.rows;
 
 import io.entrain.attributes.TableLimits;
 import io.entrain.attributes.TableReader.Row;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.spikes.SpikeLabels;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -80,8 +80,6 @@ public final class NumberColumns {
   public double[] values(List<Integer> columns, String rule) {
     firstTexts.entrySet().stream().filter(text -> columns.contains(text.getKey()))
         .forEach(text -> CsvRows.number(file, text.getValue(), text.getKey(), rule));
-    double[] values = new double[rows.size() * columns.size()];
-    Arrays.setAll(values, i -> rows.get(i / columns.size()).values[columns.get(i % columns.size())]);
-    return values;
+    return Vectors.of(rows.size() * columns.size(), i -> rows.get(i / columns.size()).values[columns.get(i % columns.size())]);
   }
 }

@@ -2,6 +2,7 @@ package io.entrain.recordings.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.KeyColumns;
 import io.entrain.recordings.session.Meaning;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ public record SpikeLabels(String name, int spikes, IntUnaryOperator codes, List<
   /** The value of each spike as a number. */
   public double[] numbers() {
     double[] numbers = values.stream().mapToDouble(Condition::number).toArray();
-    return IntStream.range(0, spikes).mapToDouble(spike -> numbers[code(spike)]).toArray();
+    return Vectors.of(spikes, spike -> numbers[code(spike)]);
   }
 
   /** Collects a column spike by spike. It needs memory for each spike only once the values differ within a unit. */

@@ -1,6 +1,7 @@
 package io.entrain.recordings.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.ObservedTimes;
 import io.entrain.recordings.session.SpikeRecording;
 import io.entrain.recordings.session.Trials;
@@ -87,10 +88,8 @@ public record SpikeLayout(double[] timesS, int[] unitOfSpike, AttributeTable uni
     double end = Math.max(known, range.getMax());
     double margin = known > 0 ? 0 : end - begin;
     double pause = Math.ceil(3 * (end - begin)) + 1;
-    double[] clocks = new double[trials.count()];
-    Arrays.setAll(clocks, trial -> trial * pause + Math.ceil(margin - begin));
-    double[] shifted = new double[timesS.length];
-    Arrays.setAll(shifted, spike -> timesS[spike] + clocks[trialOfSpike[spike]]);
+    double[] clocks = Vectors.of(trials.count(), trial -> trial * pause + Math.ceil(margin - begin));
+    double[] shifted = Vectors.of(timesS.length, spike -> timesS[spike] + clocks[trialOfSpike[spike]]);
     double[][] observed = new double[trials.count()][];
     Arrays.setAll(observed, trial -> new double[] {clocks[trial] + begin - margin, clocks[trial] + end + margin});
     AttributeTable bounds =

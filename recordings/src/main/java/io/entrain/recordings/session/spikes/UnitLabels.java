@@ -2,6 +2,7 @@ package io.entrain.recordings.session.spikes;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.session.reading.AttributeJoin;
 import io.entrain.recordings.session.reading.Numbering;
 import io.entrain.recordings.session.storage.NamedArray;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -98,8 +98,8 @@ public record UnitLabels(int[] unitOfSpike, AttributeTable units) {
       AttributeTable all = key.isPresent()
           ? AttributeTable.ofRows(table.rows()).with("id", named.toArray(String[]::new))
           : AttributeTable.ofRows(table.rows())
-              .with("id", IntStream.range(0, table.rows()).mapToDouble(row -> row + numbers[0] - rows[0]).toArray());
-      return new UnitLabels(Arrays.stream(unitOfSpike).map(unit -> rows[unit]).toArray(), all.with(AttributeJoin.without(table, key)));
+              .with("id", Vectors.of(table.rows(), row -> row + numbers[0] - rows[0]));
+      return new UnitLabels(Vectors.select(rows, unitOfSpike), all.with(AttributeJoin.without(table, key)));
     } else if (!byName && key.isPresent() && Collections.disjoint(fired, named)) {
       throw new ConfigException(
           "the attributes describe the units " + String.join(", ", named) + ", but the spikes belong to " + String.join(", ", fired));
@@ -107,7 +107,7 @@ public record UnitLabels(int[] unitOfSpike, AttributeTable units) {
       return new UnitLabels(unitOfSpike, AttributeJoin.join(units, table));
     }
     UnitLabels all = of(Stream.concat(fired.stream(), named.stream()).toArray(String[]::new));
-    return new UnitLabels(Arrays.stream(unitOfSpike).map(unit -> all.unitOfSpike[unit]).toArray(), AttributeJoin.join(all.units, table));
+    return new UnitLabels(Vectors.select(all.unitOfSpike, unitOfSpike), AttributeJoin.join(all.units, table));
   }
 
   /** Whether the numbers of units can be rows of a table that count from 0 or from 1. */

@@ -2,6 +2,7 @@ package io.entrain.recordings.session.storage;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.expression.Condition;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.DataFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -133,7 +134,7 @@ public record MatlabVariables(Path path, Map<String, Variable> variables) implem
       sparse.forEach((row, column, real, _) -> full[column * sparse.getNumRows() + row] = real);
       return full;
     }
-    return IntStream.range(0, matrix.getNumElements()).mapToDouble(matrix::getDouble).toArray();
+    return Vectors.of(matrix.getNumElements(), matrix::getDouble);
   }
 
   /** Neo writes the unit of each array into a field beside it. */

@@ -1,6 +1,6 @@
 package io.entrain.recordings.session.storage;
 
-import java.util.stream.IntStream;
+import io.entrain.engine.linalg.Vectors;
 
 /**
  * An element of a list: numbers of one or more dimensions.
@@ -22,7 +22,7 @@ public record NumberGrid(long[] shape, double[] values) {
   }
 
   public double[] column(int column) {
-    return IntStream.range(0, rows()).mapToDouble(row -> values[row * columns() + column]).toArray();
+    return Vectors.of(rows(), row -> values[row * columns() + column]);
   }
 
   /** The matrix with rows and columns exchanged. */
