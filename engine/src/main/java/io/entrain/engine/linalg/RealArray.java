@@ -1,6 +1,7 @@
 package io.entrain.engine.linalg;
 
 import io.entrain.config.Precision;
+import java.lang.foreign.MemorySegment;
 import java.util.Arrays;
 
 /** An array of numbers in single or double precision, for code that handles both. The array is not copied. */
@@ -25,6 +26,11 @@ public sealed interface RealArray {
   /** The underlying {@code float[]} or {@code double[]}. */
   default Object array() {
     return this instanceof Float32(float[] singles) ? singles : ((Float64) this).values();
+  }
+
+  /** A view of the bytes of the array. */
+  default MemorySegment segment() {
+    return this instanceof Float32(float[] singles) ? MemorySegment.ofArray(singles) : MemorySegment.ofArray(((Float64) this).values());
   }
 
   static RealArray allocate(Precision precision, int length) {

@@ -152,7 +152,7 @@ public final class Device {
 
   /** Allocates a copy of some numbers, which must have the precision of the device. */
   public DeviceBuffer copyOf(RealArray numbers) {
-    return copyOf(segment(numbers));
+    return copyOf(numbers.segment());
   }
 
   /** Allocates an array of {@code count} numbers that have double precision in any case. */
@@ -270,12 +270,12 @@ public final class Device {
 
   /** Copies numbers, which must have the precision of the device, to an array from index {@code at} on. */
   public void write(DeviceBuffer buffer, long at, RealArray source, int from, int count) {
-    buffer.write(at * realBytes(), segment(source).asSlice((long) from * realBytes(), (long) count * realBytes()));
+    buffer.write(at * realBytes(), source.segment().asSlice((long) from * realBytes(), (long) count * realBytes()));
   }
 
   /** Copies numbers of an array from index {@code at} on. */
   public void read(DeviceBuffer buffer, long at, RealArray target, int to, int count) {
-    buffer.read(at * realBytes(), segment(target).asSlice((long) to * realBytes(), (long) count * realBytes()));
+    buffer.read(at * realBytes(), target.segment().asSlice((long) to * realBytes(), (long) count * realBytes()));
   }
 
   /** Copies the first {@code count} numbers of an array. */
@@ -285,12 +285,5 @@ public final class Device {
     double[] out = new double[count];
     Arrays.setAll(out, numbers::get);
     return out;
-  }
-
-  private static MemorySegment segment(RealArray numbers) {
-    return switch (numbers) {
-      case RealArray.Float32(float[] values) -> MemorySegment.ofArray(values);
-      case RealArray.Float64(double[] values) -> MemorySegment.ofArray(values);
-    };
   }
 }

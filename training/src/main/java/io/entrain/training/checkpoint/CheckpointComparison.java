@@ -4,7 +4,6 @@ import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.files.DataFileException;
 import io.entrain.network.NeuronRange;
-import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,15 +83,8 @@ public final class CheckpointComparison {
 
   /** Index of the first number that differs in any bit, or exists in only one row; -1 if the rows are equal. */
   private static int mismatch(RealArray a, RealArray b) {
-    long at = memory(a).mismatch(memory(b));
+    long at = a.segment().mismatch(b.segment());
     return at < 0 ? -1 : (int) (at / a.precision().bytes());
-  }
-
-  private static MemorySegment memory(RealArray row) {
-    return switch (row) {
-      case RealArray.Float32(float[] values) -> MemorySegment.ofArray(values);
-      case RealArray.Float64(double[] values) -> MemorySegment.ofArray(values);
-    };
   }
 
   private static String value(RealArray row, int index) {
