@@ -2,7 +2,9 @@ package io.entrain.files;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
@@ -43,6 +45,24 @@ public final class TextFile {
         }
       }
     });
+  }
+
+  /** Reads a whole file that Entrain has written, and that therefore is in UTF-8. */
+  public static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
+
+  /** Reads a resource in UTF-8. A relative name is resolved in the package of {@code owner}. */
+  public static String resource(Class<?> owner, String name) {
+    try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Reads a whole file in the encoding that its byte order mark states, which is UTF-8 without one. Other bytes become U+FFFD. */

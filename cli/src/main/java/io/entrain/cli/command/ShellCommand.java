@@ -5,12 +5,10 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.files.TextFile;
 import io.entrain.job.NewParameterFile;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -64,7 +61,7 @@ public final class ShellCommand extends BaseCommand {
     ShellSession.open(directory);
     Path startup = Files.createTempFile("entrain-shell", ".jsh");
     try {
-      Files.writeString(startup, text(STARTUP));
+      Files.writeString(startup, TextFile.resource(ShellCommand.class, STARTUP));
       List<String> arguments = new ArrayList<>();
       arguments.addAll(List.of("--execution", "local", "--class-path", classPath()));
       arguments.addAll(List.of("--startup", startup.toString()));
@@ -83,13 +80,5 @@ public final class ShellCommand extends BaseCommand {
     return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> Files.exists(Path.of(entry)))
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static String text(String resource) {
-    try (InputStream in = Objects.requireNonNull(ShellCommand.class.getResourceAsStream(resource))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

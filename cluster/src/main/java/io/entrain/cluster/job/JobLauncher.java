@@ -1,7 +1,7 @@
 package io.entrain.cluster.job;
 
 import io.entrain.config.ConfigException;
-import io.entrain.files.IoFailures;
+import io.entrain.files.TextFile;
 import io.entrain.fit.design.DesignOverrides;
 import java.io.File;
 import java.io.IOException;
@@ -58,16 +58,8 @@ final class JobLauncher {
     List<Path> archives = classPath.stream().filter(Files::isRegularFile).toList();
     return Stream.concat(
         archives.stream().map(archive -> String.valueOf(archive.toFile().length())),
-        archives.stream().map(archive -> archive.resolveSibling("entrain.digest")).distinct().filter(Files::exists).map(JobLauncher::text))
+        archives.stream().map(archive -> archive.resolveSibling("entrain.digest")).distinct().filter(Files::exists).map(TextFile::read))
         .toList();
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
   }
 
   /**

@@ -14,6 +14,7 @@ import io.entrain.files.Json;
 import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.files.SafeText;
+import io.entrain.files.TextFile;
 import io.entrain.result.provenance.SentDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,11 +68,7 @@ public record Uploads(ConfinedRoots roots) {
   /** The origin of the upload that has created a directory; empty if it had none. */
   static String origin(Path directory) {
     Path file = directory.resolve(ORIGIN);
-    try {
-      return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? Files.readString(file) : "";
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? TextFile.read(file) : "";
   }
 
   /**

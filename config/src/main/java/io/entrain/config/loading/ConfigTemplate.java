@@ -1,9 +1,6 @@
 package io.entrain.config.loading;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.entrain.files.TextFile;
 import java.util.Locale;
 import java.util.Map;
 
@@ -36,11 +33,7 @@ public enum ConfigTemplate {
   /** Content of the file. */
   public String text() {
     String name = "/io/entrain/config/template-%s.conf".formatted(name().toLowerCase(Locale.ROOT));
-    try (InputStream in = ConfigTemplate.class.getResourceAsStream(name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFile.resource(ConfigTemplate.class, name);
   }
 
   /** Content of the file with values for its placeholders, such as {@code {neurons}}. */

@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.files.Directories;
-import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
-import java.io.IOException;
+import io.entrain.files.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -150,10 +149,6 @@ public final class EarlierResults {
 
   /** The content of a file; no fields if it does not exist. */
   static ObjectNode read(Path file) {
-    try {
-      return Files.exists(file) ? JsonFields.parse(file, Files.readString(file)).node() : JsonNodeFactory.instance.objectNode();
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+    return Files.exists(file) ? JsonFields.parse(file, TextFile.read(file)).node() : JsonNodeFactory.instance.objectNode();
   }
 }

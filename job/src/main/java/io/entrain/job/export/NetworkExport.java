@@ -3,15 +3,11 @@ package io.entrain.job.export;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
+import io.entrain.files.TextFile;
 import io.entrain.training.experiment.NeuronAttributes;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Writes a network and the script that runs it. */
@@ -31,7 +27,7 @@ public final class NetworkExport {
     List<Path> files = new ArrayList<>();
     for (String script : format.scripts()) {
       Path file = folder.resolve(files.isEmpty() ? SCRIPT : script);
-      AtomicFile.writeText(file, text(script));
+      AtomicFile.writeText(file, TextFile.resource(NetworkExport.class, script));
       files.add(file);
     }
     switch (format) {
@@ -50,13 +46,5 @@ public final class NetworkExport {
   /** What the user must add so that the network fires in another simulator; empty if the format has everything. */
   public static Optional<String> missingParts(ExportedNetwork network, ExportFormat format) {
     return format == ExportFormat.SONATA ? Optional.of(SonataNetwork.missingParts(network)) : Optional.empty();
-  }
-
-  private static String text(String resource) {
-    try (InputStream in = Objects.requireNonNull(NetworkExport.class.getResourceAsStream(resource), resource)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

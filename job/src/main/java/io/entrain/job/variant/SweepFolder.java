@@ -9,6 +9,7 @@ import io.entrain.config.upgrade.EarlierParameters;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.files.TextFile;
 import io.entrain.request.InitSources;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
@@ -111,11 +112,7 @@ public final class SweepFolder {
   }
 
   private static Map<String, String> read(Path file) {
-    try {
-      return ParameterSnapshot.parse(Files.readString(file)).values();
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+    return ParameterSnapshot.parse(TextFile.read(file)).values();
   }
 
   public Path path() {

@@ -4,12 +4,11 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.config.upgrade.EarlierResults;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
-import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
+import io.entrain.files.TextFile;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.training.checkpoint.WeightsId;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -51,13 +50,7 @@ public record ResultInputs(int checkpointLoop, String weightsDigest, String reco
   /** Reads the inputs of the score of the fit in a data directory; empty if they are not stored. */
   public static Optional<ResultInputs> ofFit(Path directory) {
     Path file = directory.resolve(ProvenanceFile.FIT_SUMMARY);
-    try {
-      return Files.exists(file)
-          ? Optional.of(in(EarlierResults.fitSummary(JsonFields.parse(file, Files.readString(file)))))
-          : Optional.empty();
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
+    return Files.exists(file) ? Optional.of(in(EarlierResults.fitSummary(JsonFields.parse(file, TextFile.read(file))))) : Optional.empty();
   }
 
   /** The width of the bins of the comparison in a folder, if it is stored. */

@@ -5,9 +5,9 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.upgrade.EarlierFits;
 import io.entrain.config.upgrade.EarlierResults;
 import io.entrain.files.Directories;
-import io.entrain.files.IoFailures;
 import io.entrain.files.JsonFields;
 import io.entrain.files.SafeText;
+import io.entrain.files.TextFile;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.StoredResult.State;
@@ -18,7 +18,6 @@ import io.entrain.training.checkpoint.TaskCorrelations;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResultsFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -185,7 +184,7 @@ public final class StoredResults {
   /** The verdict and the warnings of the last fit. */
   public Optional<StoredResult> fit() {
     return find(ProvenanceFile.FIT_SUMMARY).map(file -> {
-      WeightsId weights = ResultInputs.in(EarlierResults.fitSummary(JsonFields.parse(file, text(file)))).weights();
+      WeightsId weights = ResultInputs.in(EarlierResults.fitSummary(JsonFields.parse(file, TextFile.read(file)))).weights();
       return result(file, weights, stateOf(weights), fitAgain());
     });
   }
@@ -244,13 +243,5 @@ public final class StoredResults {
 
   private Optional<Path> find(String name) {
     return Optional.of(directory.resolve(name)).filter(Files::exists);
-  }
-
-  private static String text(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
   }
 }

@@ -6,16 +6,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Sha256;
+import io.entrain.files.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -119,11 +116,7 @@ public final class ReportPage {
   }
 
   private static String resource(String name) {
-    try (InputStream input = Objects.requireNonNull(ReportPage.class.getResourceAsStream(name), name)) {
-      return new String(input.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextFile.resource(ReportPage.class, name).strip();
   }
 
   /** What a policy calls this script or style. */
