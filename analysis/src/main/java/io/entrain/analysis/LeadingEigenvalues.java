@@ -54,7 +54,7 @@ public final class LeadingEigenvalues {
       for (int pass = 0; pass < 2; pass++) { // the second pass removes what rounding left
         for (int row = 0; row <= column; row++) {
           double product = Vectors.dot(basis[row], next);
-          add(next, -product, basis[row]);
+          Vectors.addScaled(next, basis[row], -product);
           restricted.add(row, column, product);
         }
       }
@@ -99,12 +99,6 @@ public final class LeadingEigenvalues {
   private static void scale(double[] vector, double factor) {
     for (int i = 0; i < vector.length; i++) {
       vector[i] *= factor;
-    }
-  }
-
-  private static void add(double[] vector, double factor, double[] other) {
-    for (int i = 0; i < vector.length; i++) {
-      vector[i] += factor * other[i];
     }
   }
 }

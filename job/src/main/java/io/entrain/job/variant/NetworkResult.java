@@ -1,12 +1,12 @@
 package io.entrain.job.variant;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
  * What became of one network of a sweep. Measures are those of {@code entrain test}, averaged over tasks; NaN unless it is complete.
@@ -53,12 +53,8 @@ public record NetworkResult(
     List<TestCorrelations> trained = ExperimentDirectory.open(directory).files().ofTrainedTasks(test.correlations());
     return new NetworkResult(
         combination, directory, State.COMPLETE, "", test.checkpointLoop(), test.trials(),
-        mean(test.tasks(), TestResults.Task::meanRateHz),
-        mean(trained, task -> TestCorrelations.Summary.of(task.meanOfTrials()).mean()),
-        mean(trained, TestCorrelations::explainedShare), NetworkReleases.of(directory));
-  }
-
-  private static <T> double mean(List<T> tasks, ToDoubleFunction<T> ofTask) {
-    return tasks.stream().mapToDouble(ofTask).average().orElse(Double.NaN);
+        Vectors.mean(test.tasks(), TestResults.Task::meanRateHz),
+        Vectors.mean(trained, task -> TestCorrelations.Summary.of(task.meanOfTrials()).mean()),
+        Vectors.mean(trained, TestCorrelations::explainedShare), NetworkReleases.of(directory));
   }
 }
