@@ -25,7 +25,6 @@ import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.checkpoint.TaskCorrelations;
 import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.SharedInputs;
 import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskStimulus;
@@ -209,7 +208,7 @@ public final class OriginalImport {
       }
       files.writePlastic(plasticSynapses, SharedInputs.of(config, plasticSynapses));
       files.writeStimulus(stimulus);
-      files.writeRows(ExperimentFiles.TARGETS, "utarg", targets, "");
+      files.writeTargets(targets);
       if (!rates.isEmpty()) {
         files.writeFeedForwardRates(rates);
       }

@@ -36,7 +36,7 @@ public final class ExperimentCopy {
           .forEach(name -> AtomicFile.copy(original.resolve(name), files.path(name)));
       SynapseTable plastic = changed.model().plasticSynapses();
       files.writePlastic(plastic, SharedInputs.of(changed.config(), plastic));
-      files.writeRows(ExperimentFiles.TARGETS, "utarg", changed.tasks().stream().map(TaskTables::targets).toList(), "");
+      files.writeTargets(changed.tasks().stream().map(TaskTables::targets).toList());
       changed.trialCurrents().ifPresent(currents -> TrialCurrentsFile.write(files, currents));
       Optional.ofNullable(changed.model().changePenalty()).ifPresent(files::writeChangePenalty);
       if (changed.hasStimulations()) {

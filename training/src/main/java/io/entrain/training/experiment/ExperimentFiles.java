@@ -304,13 +304,9 @@ public final class ExperimentFiles {
     return new SynapseFiles(path(index), path(weights), neurons, neurons + feedForward, config.numerics().state());
   }
 
-  /**
-   * Writes one table per task, with a row for each time and a column for each neuron.
-   *
-   * @param unit unit of the values; may be empty
-   */
-  public void writeRows(String name, String dataset, List<NeuronTable> tables, String unit) {
-    writeTables(name, dataset, tables, unit, _ -> {});
+  /** Writes the targets: one table per task, with a row for each time and a column for each neuron. */
+  public void writeTargets(List<NeuronTable> tables) {
+    writeTables(TARGETS, "utarg", tables, "", _ -> {});
   }
 
   /**
@@ -377,7 +373,7 @@ public final class ExperimentFiles {
   }
 
   /**
-   * Reads the tables that {@link #writeRows} wrote, but only the columns of a range of neurons.
+   * Reads the tables that {@link #writeTables} wrote, but only the columns of a range of neurons.
    *
    * @param rows expected number of rows per task
    */
@@ -390,7 +386,7 @@ public final class ExperimentFiles {
         RealArray[] values = new RealArray[rows];
         for (int row = 0; row < rows; row++) {
           values[row] = RealArray.allocate(config.numerics().state(), range.size());
-          RealDatasets.read(table, ((long) task * rows + row) * neurons + range.from(), values[row], 0, range.size());
+          RealDatasets.read(table, ((long) task * rows + row) * neurons + range.from(), values[row], range.size());
         }
         tables.add(new NeuronTable(range, values));
       }

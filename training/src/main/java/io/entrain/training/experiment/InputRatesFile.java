@@ -76,7 +76,7 @@ final class InputRatesFile {
     for (int task = 0; task < dataset.shape()[0]; task++) {
       long firstRow = (long) task * rows;
       tables.add(SparseRates.ofRows(neurons, rows, row -> {
-        RealDatasets.read(dataset, (firstRow + row) * neurons, buffer, 0, neurons);
+        RealDatasets.read(dataset, (firstRow + row) * neurons, buffer, neurons);
         return buffer;
       }));
     }

@@ -28,11 +28,11 @@ final class RealDatasets {
     return -1;
   }
 
-  /** Reads {@code count} numbers, starting with element {@code from}, to {@code target[at ..]}. */
-  static void read(NumericDataset dataset, long from, RealArray target, int at, int count) {
+  /** Reads {@code count} numbers, starting with element {@code from}, to the beginning of {@code target}. */
+  static void read(NumericDataset dataset, long from, RealArray target, int count) {
     switch (target) {
-      case RealArray.Float32(float[] singles) -> dataset.read(from, singles, at, count);
-      case RealArray.Float64(double[] doubles) -> dataset.read(from, doubles, at, count);
+      case RealArray.Float32(float[] singles) -> dataset.read(from, singles, 0, count);
+      case RealArray.Float64(double[] doubles) -> dataset.read(from, doubles, 0, count);
     }
   }
 }

@@ -103,7 +103,7 @@ final class SynapseFiles {
   }
 
   private void readWeights(NumericDataset dataset, long from, RealArray target, int count) {
-    RealDatasets.read(dataset, from, target, 0, count);
+    RealDatasets.read(dataset, from, target, count);
     int invalid = RealDatasets.notFinite(target, count);
     if (invalid >= 0) {
       throw new DataFileException(

@@ -164,7 +164,7 @@ public final class ExperimentInitializer {
         ? new TargetRefinement.Refined(targets, plasticSynapses)
         : options.refinement().refineWithCouplings(draft.apply(targets), options.threads(), progress);
     files.writePlastic(refined.plasticSynapses(), shared);
-    files.writeRows(ExperimentFiles.TARGETS, "utarg", refined.targets(), "");
+    files.writeTargets(refined.targets());
     if (plan.fromRates()) {
       ShownRates shown = ShownRates.of(config, plan.recording().orElseThrow());
       files.writeRates(generator.targets("rates", shown.rates(), plan.tasks()), shown.trials());
