@@ -16,12 +16,7 @@ import java.util.stream.IntStream;
 public record WeightQuantiles(double[] excitatory, double[] inhibitory) {
   private static final int PERCENT = 100;
 
-  /** Sorts the weights of {@code table}, which is in order of the postsynaptic neuron. */
-  public static WeightQuantiles of(SynapseTable table, IntPredicate excitatory) {
-    return among(RecordedUnits.of(table.rows().size(), 0), table, excitatory);
-  }
-
-  /** The same without the synapses from and onto hidden neurons. */
+  /** Sorts the weights of {@code table}, which is in order of the postsynaptic neuron. Synapses of hidden neurons are left out. */
   static WeightQuantiles among(RecordedUnits units, SynapseTable table, IntPredicate excitatory) {
     int neurons = units.count();
     return new WeightQuantiles(

@@ -37,10 +37,6 @@ record NumberBlocks(ElementType type, long[] shape, int count, IntFunction<Objec
     return new NumberBlocks(ElementType.of(component), extents, leaves.size(), leaves::get);
   }
 
-  long length() {
-    return product(shape);
-  }
-
   private static void collect(Object array, long[] shape, int depth, List<Object> leaves) {
     if (array == null || Array.getLength(array) != shape[depth]) {
       throw new IllegalArgumentException(

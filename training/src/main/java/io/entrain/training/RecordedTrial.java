@@ -59,11 +59,6 @@ final class RecordedTrial implements RecordedView {
   }
 
   @Override
-  public NeuronRange range() {
-    return range;
-  }
-
-  @Override
   public int spikeCount() {
     return end - first;
   }

@@ -68,11 +68,6 @@ public record TrainOptions(
     public static @Nullable Patience of(int loops, int minLoops, double minGain) {
       return loops == 0 ? null : new Patience(loops, minLoops, minGain);
     }
-
-    /** Any gain counts; null if {@code loops} is 0. */
-    public static @Nullable Patience of(int loops, int minLoops) {
-      return of(loops, minLoops, 0);
-    }
   }
 
   /** Default number of trials of each task in a validation. */

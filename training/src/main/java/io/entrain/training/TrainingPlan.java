@@ -97,11 +97,6 @@ public final class TrainingPlan {
     loop--;
   }
 
-  /** Loop after which the run ends. */
-  public int lastLoop() {
-    return lastLoop;
-  }
-
   /** Number of the current loop, or of the last one between loops. */
   public int loop() {
     return loop;

@@ -4,10 +4,6 @@ package io.entrain.cli.plot;
 public final class FigureException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  FigureException(String message) {
-    super(message);
-  }
-
   FigureException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -77,11 +77,6 @@ public final class NodeHardware {
         Optional.of(gpus), required, threads, threadsPerGpu, reason -> LOG.warn("the network is simulated by processors: {}", reason));
   }
 
-  /** The GPUs of the node, whether or not they work; empty if it has none. */
-  public Optional<Backend> devices() {
-    return gpus;
-  }
-
   /** What the node offers now. */
   public Capacity capacity() {
     return new Capacity(threads, working(), threadsPerGpu, gpus.map(Backend::deviceBytes).orElse(0L), required);

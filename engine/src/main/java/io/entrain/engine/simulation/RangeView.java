@@ -1,15 +1,12 @@
 package io.entrain.engine.simulation;
 
 import io.entrain.config.SynapticCurrent;
-import io.entrain.network.NeuronRange;
 
 /**
  * State of a range of neurons during a step: the potentials are updated, and neurons above threshold are not yet reset. Valid only during
  * the call that passes it.
  */
 public interface RangeView {
-  NeuronRange range();
-
   /** Writes a synaptic current of every neuron of the range to {@code out}. */
   void copyCurrents(SynapticCurrent kind, double[] out);
 

@@ -60,10 +60,6 @@ public final class Predictors {
     return of(CholeskyInverse.ofPenalised(matrix));
   }
 
-  public int rows() {
-    return rows.length;
-  }
-
   public Predictors transposed() {
     int[] starts = new int[columns + 1];
     Arrays.stream(indices).forEach(column -> starts[column + 1]++);

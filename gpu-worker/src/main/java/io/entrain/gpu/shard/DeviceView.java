@@ -48,11 +48,6 @@ final class DeviceView implements RangeView {
   }
 
   @Override
-  public NeuronRange range() {
-    return range;
-  }
-
-  @Override
   public void copyCurrents(SynapticCurrent kind, double[] out) {
     neurons.currents().copy(kind, out);
   }

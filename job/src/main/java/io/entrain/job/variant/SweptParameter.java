@@ -70,11 +70,6 @@ public record SweptParameter(String key, List<Setting> settings) {
     return new SweptParameter(key, settings.stream().distinct().toList());
   }
 
-  /** A parameter and its values, each written as in {@code entrain.conf}. {@code source}: where they come from, for messages. */
-  public static SweptParameter of(String key, List<String> values, String source) {
-    return new SweptParameter(key, values.stream().map(value -> Setting.parse(key + " = " + value, source)).distinct().toList());
-  }
-
   /** Splits a text at commas that are not in quotes, brackets or braces. */
   private static List<String> values(String text) {
     List<String> values = new ArrayList<>();

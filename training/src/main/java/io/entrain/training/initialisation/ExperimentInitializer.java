@@ -68,12 +68,11 @@ public final class ExperimentInitializer {
     generator = new ExperimentGenerator(config, all, directory.plugins(), progress);
   }
 
-  /** Runs the initialisation. If it fails, an earlier initialisation remains valid. */
-  public InitReport run(InitOptions options) {
-    return run(options, _ -> {});
-  }
-
-  /** As the other method. {@code otherFiles} comes last, and writes files that become valid together with the initialisation. */
+  /**
+   * Runs the initialisation. If it fails, an earlier initialisation remains valid.
+   *
+   * @param otherFiles comes last, and writes files that become valid together with the initialisation
+   */
   public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());

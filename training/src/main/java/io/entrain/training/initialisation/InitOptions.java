@@ -64,11 +64,6 @@ public record InitOptions(
     return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement, stimulus);
   }
 
-  /** The same options with another refinement of the targets. */
-  public InitOptions with(TargetRefinement other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, other, stimulus);
-  }
-
   /** The same options with another wiring. */
   public InitOptions with(WiringOptions other) {
     return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement, stimulus);

@@ -19,11 +19,6 @@ import java.util.stream.Stream;
  * @param inputs the plastic inputs of each neuron; other weights are ignored. Neurons with the same inputs share one covariance P
  */
 public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
-  /** {@code weights}: all of them, {@code [postsynaptic][presynaptic neuron]}; not copied. */
-  public InitialCouplings(double[][] weights, ChangePenalty penalty, BitSet excitatory, List<BitSet> inputs) {
-    this(SparseMatrix.dense(weights), penalty, excitatory, inputs);
-  }
-
   /**
    * Those with which a network has begun, which {@link io.entrain.training.experiment.ExperimentFiles#keepsRecurrentWeights} must confirm.
    */

@@ -53,20 +53,6 @@ public record TestResults(
     balances = List.copyOf(balances);
   }
 
-  /** The same results with other attributes of the neurons. */
-  public TestResults with(AttributeTable other) {
-    return new TestResults(
-        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, other, overview,
-        weightsDigest);
-  }
-
-  /** The same results with another overview. */
-  public TestResults with(NetworkOverview other) {
-    return new TestResults(
-        neurons, timing, measured, recordedRates, tasks, correlations, balances, checkpointLoop, parametersDigest, attributes, other,
-        weightsDigest);
-  }
-
   /** The weights that were tested. */
   public WeightsId weightsId() {
     return new WeightsId(checkpointLoop, weightsDigest);
@@ -126,11 +112,6 @@ public record TestResults(
   public record Task(float[][] targets, float[][] targetRatesHz, List<Trial> trials, Map<String, float[][]> sources) {
     public Task {
       trials = List.copyOf(trials);
-    }
-
-    /** A task of a network whose areas are not known. */
-    public Task(float[][] targets, float[][] targetRatesHz, List<Trial> trials) {
-      this(targets, targetRatesHz, trials, Map.of());
     }
 
     public int rows() {

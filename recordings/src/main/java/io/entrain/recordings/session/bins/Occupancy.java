@@ -9,13 +9,12 @@ import java.util.stream.IntStream;
 /**
  * How the rows of a table fill a grid of times. A series is a unit in a trial, and a cell is a series at one time.
  *
- * @param cells number of cells with at least one row
  * @param pairs number of cells that follow another one in their series
  * @param adjacent number of these that follow it after one step
  * @param alike number of these that also have as many rows as that one
  * @param repeatedRow a row whose cell has another row; -1 if there is none
  */
-record Occupancy(int cells, int pairs, int adjacent, int alike, int repeatedRow) {
+record Occupancy(int pairs, int adjacent, int alike, int repeatedRow) {
   /** The first rows of a table are enough for a first look. */
   static final int SAMPLE = 200_000;
   /** A series is complete if this share of its cells is adjacent. The others may follow a gap in the recording. */
@@ -33,7 +32,6 @@ record Occupancy(int cells, int pairs, int adjacent, int alike, int repeatedRow)
         | (int) Math.rint((timesS[row] - firstS[series.code(row)]) / stepS * TICKS_PER_STEP);
     long[] keys = IntStream.range(0, rows).mapToLong(key).toArray();
     Arrays.sort(keys);
-    int cells = 0;
     int pairs = 0;
     int adjacent = 0;
     int alike = 0;
@@ -47,7 +45,6 @@ record Occupancy(int cells, int pairs, int adjacent, int alike, int repeatedRow)
       }
       boolean follows = begin > 0 && keys[begin - 1] >> Integer.SIZE == cell >> Integer.SIZE;
       boolean isAdjacent = follows && 2 * (cell - keys[begin - 1]) < 3 * TICKS_PER_STEP;
-      cells++;
       pairs += follows ? 1 : 0;
       adjacent += isAdjacent ? 1 : 0;
       alike += isAdjacent && end - begin == previousRows ? 1 : 0;
@@ -56,7 +53,7 @@ record Occupancy(int cells, int pairs, int adjacent, int alike, int repeatedRow)
         repeatedRow = IntStream.range(0, rows).filter(row -> key.applyAsLong(row) == cell).findFirst().orElseThrow();
       }
     }
-    return new Occupancy(cells, pairs, adjacent, alike, repeatedRow);
+    return new Occupancy(pairs, adjacent, alike, repeatedRow);
   }
 
   /** Whether no cell has two rows. */
