@@ -74,7 +74,7 @@ class CouplingStartTest {
     InitialCouplings start = CouplingStart.of(oneSession(COUPLINGS), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});
     double updates = 30 * 10;
     double penalty = start.penalty().between(1, 2) / COVARIANCE[1][2];
-    double end = start.weights()[0][1] * penalty / (penalty + updates);
+    double end = start.incoming().get(0, 1) * penalty / (penalty + updates);
     SparseMatrix weights =
         CouplingWeights
             .of(COUPLINGS, TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource()), DESIGN.start().maxLoopGain(), _ -> {});
@@ -85,7 +85,7 @@ class CouplingStartTest {
   void shouldBeginAtTheCouplingsIfInputsAreTiled() {
     ExperimentConfig config = config(ALL_INPUTS);
     TransferFunction[] transfers = TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource());
-    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), new BitSet(), _ -> {}).weights()[0])
+    assertThat(CouplingStart.of(oneSession(COUPLINGS), config, TILED, 1, List.of(), new BitSet(), _ -> {}).incoming().row(0))
         .containsExactly(CouplingWeights.of(COUPLINGS, transfers, DESIGN.start().maxLoopGain(), _ -> {}).row(0));
   }
 
@@ -135,7 +135,7 @@ class CouplingStartTest {
         CouplingWeights
             .of(COUPLINGS, TransferFunctions.withWhiteNoise(config, PluginLoader.ofAnySource()), DESIGN.start().maxLoopGain(), _ -> {})
             .row(0);
-    assertThat(held.weights()[0][1] + held.weights()[0][2]).isCloseTo(estimated[1] + estimated[2], within(1e-12));
+    assertThat(held.incoming().get(0, 1) + held.incoming().get(0, 2)).isCloseTo(estimated[1] + estimated[2], within(1e-12));
     assertThat(held.penalty().between(1, 2) - free.penalty().between(1, 2)).isCloseTo(50 * 300 * 0.01 * 0.01, within(1e-9));
     assertThat(held.penalty().between(1, 3)).isEqualTo(free.penalty().between(1, 3));
   }
@@ -152,7 +152,7 @@ class CouplingStartTest {
         CouplingStart.of(SessionCouplings.of(parts, new int[8]).orElseThrow(), config, DESIGN, 1, List.of(), new BitSet(), _ -> {});
     InitialCouplings alone = CouplingStart.of(oneSession(COUPLINGS), config(ALL_INPUTS), DESIGN, 1, List.of(), new BitSet(), _ -> {});
     assertThat(CouplingStart.tauMs(config, 4)).hasValue(40);
-    assertThat(pooled.incoming().get(3, odd)).containsExactly(alone.weights()[1]);
+    assertThat(pooled.incoming().get(3, odd)).containsExactly(alone.incoming().row(1));
     assertThat(pooled.inputs().get(3).stream().toArray()).containsExactly(odd);
     assertThat(pooled.penalty().between(5, 3)).isEqualTo(alone.penalty().between(2, 1)).isPositive();
     assertThat(pooled.excitatory().nextClearBit(0)).isEqualTo(5);

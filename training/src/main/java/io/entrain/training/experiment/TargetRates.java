@@ -22,10 +22,6 @@ import java.util.stream.Stream;
  * @param trials what is known of the recorded trials
  */
 public record TargetRates(float[][][] hz, boolean recorded, Optional<RecordedTrials> trials) {
-  public static TargetRates of(Path directory, Experiment experiment, int[] neurons) {
-    return of(directory, experiment, Stream.of(experiment), neurons);
-  }
-
   /** {@code slices}: complete experiments for ranges of neurons that are together the whole network; read only if they are needed. */
   public static TargetRates of(Path directory, Experiment experiment, Stream<Experiment> slices, int[] neurons) {
     ExperimentConfig config = experiment.config();

@@ -44,11 +44,6 @@ public record InitialCouplings(SparseMatrix incoming, ChangePenalty penalty, Bit
     return new InitialCouplings(weights, penalty, experiment.config().population().excitatoryNeurons(), inputs);
   }
 
-  /** All weights, {@code [postsynaptic][presynaptic neuron]}, ms. Sparse rows are copied. */
-  public double[][] weights() {
-    return incoming.toDense();
-  }
-
   void fill(int postsynaptic, SynapseRow row) {
     inputs.get(postsynaptic).stream().forEach(presynaptic -> row.add(presynaptic, incoming.get(postsynaptic, presynaptic)));
   }

@@ -135,7 +135,7 @@ class ExperimentFilesIT {
   private void use(String name, String edit) {
     try {
       Experiment read = Experiment.read(directory);
-      TargetRates.of(directory.path(), read, new int[] {0, 50});
+      TargetRates.of(directory.path(), read, Stream.of(read), new int[] {0, 50});
       NetworkTrainer.open(directory, List.of(new NeuronRange(0, NEURONS)), 1, null)
           .run(0, new PlannedLoop(1, read.tasks().size() - 1, true, 0));
     } catch (ConfigException | DataFileException e) {
