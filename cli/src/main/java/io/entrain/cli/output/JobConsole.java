@@ -224,9 +224,14 @@ public class JobConsole implements JobListener, AutoCloseable {
   public void close() {
     synchronized (this) {
       handleSignals(false);
-      endStep();
-      pending.forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
-      pending.clear();
+      releaseWarnings();
     }
+  }
+
+  /** Prints all warnings that still wait, because no result will have them. */
+  final synchronized void releaseWarnings() {
+    endStep();
+    pending.forEach(warning -> screen.notice(Screen.withFlags(warning.message())));
+    pending.clear();
   }
 }

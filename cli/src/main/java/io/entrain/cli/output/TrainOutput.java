@@ -88,6 +88,7 @@ public class TrainOutput extends JobConsole {
     if (result.complete()) {
       return ExitCode.OK;
     }
+    releaseWarnings();
     String where = loops.isEmpty() ? "before the first loop" : "after loop " + loops.getLast().loop() + "; its checkpoint is saved";
     screen.lineInEveryForm(
         "stopped " + where + "; to continue: " + (command == null ? resumption(run, result.backend(), shards, loops.size()) : command));
