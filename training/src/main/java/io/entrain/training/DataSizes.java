@@ -56,7 +56,8 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
             targets + (drawn ? real * neurons * TaskStimulus.DRAWN_ROWS : stimulus),
             neurons * (8L * (RollingWindow.of(time).overlappingRows() + 6) + 32 * real + ofEquations(config, real)),
             covariances + weights + multipliers);
-    long synapseFiles = (Integer.BYTES + real) * (plastic + stationary);
+    // Lists of inputs that repeat take hardly any space, because they are compressed.
+    long synapseFiles = real * (plastic + stationary) + Integer.BYTES * (Math.round(plastic * unshared) + stationary);
     // Files also contain the weights as the network uses them, within their bounds.
     long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
