@@ -212,8 +212,8 @@ class ProvenanceIT {
   void shouldNotCallTrialsHeldOutIfThatCannotBeKnown() throws IOException {
     Files.delete(network.resolve("provenance.json"));
     assertThat(CommandRun.succeed("fit", network, recording, LOOPS))
-        .contains("note: it is not known whether the network has learned the trials of fold 1", "Trials that may be learned (")
-        .doesNotContain("Held-out trials", "held out (", "HELD-OUT");
+        .contains("Note: it is not known whether the network has learned the trials of fold 1", "the network may have learned")
+        .doesNotContain("Held-out", "held out (", "HELD-OUT");
     assertThat(network.resolve("comparison-variance.csv")).content().contains("fold 1 trials").doesNotContain("held out");
   }
 
