@@ -50,6 +50,7 @@ class DevicesCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldFailAndKeepTheEvidenceIfDigestsDiffer() throws IOException, InterruptedException {
     List<String> lines = fail(Map.of(), "--backend", "gpu");
     assertThat(lines).anyMatch(line -> line.matches("entrain: for a network like that of a fit, gpu 0 has the digest .*, but cpu has .*"))

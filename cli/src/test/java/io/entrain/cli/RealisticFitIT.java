@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class RealisticFitIT {
 
   /** The weights of the inputs hardly learn with this penalty, and none is tonic, so the rates are wrong despite right couplings. */
   @Test
+  @Tag("slow")
   void shouldNameWrongRatesAndNotPassTheConnectivityCheckIfTheFitHasFailed() throws IOException, InterruptedException {
     Path network = folder.resolve("failed");
     CommandRun fit =

@@ -363,6 +363,7 @@ class RepeatedCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotTakeOneStudyForAnotherOfTheSameName() throws IOException {
     Path own = convert(laptop, 3);
     succeed(Kind.STUDY, laptop.resolve("control/net"), own, submitted(Kind.STUDY.equal));

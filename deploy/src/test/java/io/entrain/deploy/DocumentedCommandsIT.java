@@ -294,6 +294,7 @@ class DocumentedCommandsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunTheCommandsForClusters() throws IOException {
     Stream<MarkdownCode> sweep = blocks("docs/how-to/sweeps.md").filter(DocumentedCommandsIT::needsCluster);
     check(

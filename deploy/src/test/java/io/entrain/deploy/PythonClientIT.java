@@ -85,11 +85,13 @@ class PythonClientIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepAndReplaceTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_engine.py").toString())).endsWith("OK\n");
   }
 
   @Test
+  @Tag("slow")
   void shouldReachTheRatesInBalancedNetworks() throws IOException, InterruptedException {
     assertThat(run(Map.of(), python, TESTS.resolve("test_pilots.py").toString())).endsWith("OK\n");
   }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -75,6 +76,7 @@ class StartupCacheIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldUseACacheOnMachinesOfAnySizeThatShareTheirHome() throws IOException, InterruptedException {
     build("same");
     String launcher = install();

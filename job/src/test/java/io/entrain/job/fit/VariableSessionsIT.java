@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class VariableSessionsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveANetworkWithPulsesTheVariabilityOfEachSessionAndTheEffectOfTheLight() throws IOException {
     Path recording = convert((_, random) -> 0.3 * random.nextGaussian(), ConvertOptions.defaults());
     FitJob.Result fitted = fit(recording, withoutCouplings(Inputs.PULSES).withHidden(96), "max_pilot_trials=400,max_test_trials=300");
