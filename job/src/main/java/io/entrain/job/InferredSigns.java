@@ -3,6 +3,7 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.input.SignalNeurons;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.request.InitSources;
@@ -57,12 +58,13 @@ final class InferredSigns {
     }
     String origin =
         areInferred(network) ? "They are inferred from correlations, in which interneurons often look excitatory." : "They are arbitrary.";
+    String advice = SignalNeurons.of(network.config()).exist() ? "" : " If you know the types, fit with `excitatory`.";
     return Optional.of(
         new Warning(
             Warning.Kind.COUPLINGS,
             "The labels excitatory and inhibitory of this network are not cell types. "
                 + (hasHidden(network)
                     ? "All recorded neurons are called excitatory, and the hidden ones are neither."
-                    : origin + " If you know the types, fit with `excitatory`.")));
+                    : origin + advice)));
   }
 }
