@@ -296,7 +296,8 @@ class Experiment:
         """
         given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, "cut": cut, **options}
         with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
-            if passed["signals"] and not passed.get("save_in"):
+            # Spikes and potentials are read later, so they need a folder of the user.
+            if passed["signals"] and not any(passed.get(name) for name in ("save_in", "spikes", "record")):
                 passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
             return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)

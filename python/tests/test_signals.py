@@ -60,9 +60,15 @@ class SignalsTest(unittest.TestCase):
         self.assertGreater(silenced[1], 3 * silenced[0])
         self.assertEqual(silenced[3], 0)
         self.assertEqual(network.perturb(2, silence=entrain.by_index([3]), signals=up).neurons.tolist(), [3])
+        with self.assertRaisesRegex(entrain.EntrainError, "save_in"):
+            network.perturb(2, silence="25%", signals=up, spikes="all")
+        kept = network.perturb(2, silence="25%", signals=up, spikes="all", save_in=self.folder / "kept")
+        self.assertEqual(len(kept.spikes().counts()), 2)
         self.assertEqual(sorted(network.directory.rglob("*")), stored)
         with self.assertRaisesRegex(entrain.EntrainError, "is its unit the same"):
             network.simulate(signals={"hand": (np.full(40, 80.0), 0.01)})
         self.assertIn("Poisson GLM", network.report().read_text(encoding="utf-8"))
-        self.assertFalse(network.analyse(2).eigenvalues.magnitude.any())
+        analysis = network.analyse(2)
+        self.assertFalse(analysis.eigenvalues.magnitude.any())
+        self.assertRegex(" ".join(warning.message for warning in analysis.warnings), "They are arbitrary.(?! If you know)")
         self.assertTrue((network.directory / "analysis.pdf").exists())
