@@ -67,7 +67,9 @@ class SignalsTest(unittest.TestCase):
         self.assertEqual(sorted(network.directory.rglob("*")), stored)
         with self.assertRaisesRegex(entrain.EntrainError, "is its unit the same"):
             network.simulate(signals={"hand": (np.full(40, 80.0), 0.01)})
-        self.assertIn("Poisson GLM", network.report().read_text(encoding="utf-8"))
+        for report, folds in ((network.report(), "1 fold"), (study.report(), "2 folds")):
+            for text in ("Poisson GLM", f"single trials of {folds} in bits per spike", '"network_gain":{"value"'):
+                self.assertIn(text, report.read_text(encoding="utf-8"))
         analysis = network.analyse(2)
         self.assertFalse(analysis.eigenvalues.magnitude.any())
         self.assertRegex(" ".join(warning.message for warning in analysis.warnings), "They are arbitrary.(?! If you know)")

@@ -76,6 +76,10 @@ final class FitMethods {
     return VerdictsSection.fit(directory).hasNonNull("verdict");
   }
 
+  boolean hasSignals() {
+    return SignalNeurons.of(loaded.experiment()).exist();
+  }
+
   String scoredTrials() {
     boolean paired = TrialCurrentsFile.read(files).filter(TrialCurrents::fluctuates).isPresent();
     return when(paired, "the simulated trials of the score came in antithetic pairs, which had opposite trial currents");
@@ -92,7 +96,7 @@ final class FitMethods {
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
     List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
-    boolean signals = SignalNeurons.of(config).exist();
+    boolean signals = hasSignals();
     String model = parameter("cell_model");
     String cell = switch (model) {
       case "lif" -> "leaky integrate-and-fire neurons";
@@ -136,7 +140,7 @@ final class FitMethods {
         when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
-        method.caveat(),
+        when(!signals, method.caveat()),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
   }
@@ -145,9 +149,8 @@ final class FitMethods {
     boolean pulses = FitMethod.of(loaded.experiment()).generatesActivity();
     return "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its signals; "
         + "the network received " + (pulses ? "pulses and the present values" : "the time, the condition and shifted copies")
-        + " of the signals, the recorded neurons had no outgoing synapses"
-        + when(units.hiddenCount() == 0, ", so that the network was the GLM in spikes")
-        + ", and held-out single trials were scored in bits per spike, with the rates that the simulated currents implied";
+        + " of the signals, and the recorded neurons had no outgoing synapses"
+        + when(units.hiddenCount() == 0, ", so that the network was the GLM in spikes");
   }
 
   private boolean isPooled() {
@@ -167,7 +170,8 @@ final class FitMethods {
   }
 
   String scoredBins() {
-    return ResultInputs.binMsOfComparison(directory).map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
+    return ResultInputs.binMsOfComparison(directory).filter(_ -> !hasSignals())
+        .map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
   }
 
   private static String variability(TimeCourse course, boolean imaged) {

@@ -1,6 +1,7 @@
 package io.entrain.result.report;
 
 import io.entrain.recordings.RecordedTrials;
+import io.entrain.result.Words;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.experiment.ExperimentFiles;
 import java.util.ArrayList;
@@ -67,10 +68,14 @@ final class MethodsParagraph {
     if (fits.getFirst().heldOutFold() == 0) {
       return "no trials were held out, so the scores are not cross-validated";
     }
+    long folds = fits.stream().map(FitMethods::heldOutFold).distinct().count();
+    if (fits.getFirst().hasSignals()) {
+      return "we scored the held-out single trials of " + Words.counted((int) folds, "fold") + " in bits per spike, in the bins of the "
+          + "recording and with the rates that the simulated currents implied, beside the GLM and the PSTH";
+    }
     if (fits.stream().noneMatch(FitMethods::isScored)) {
       return "trials were held out, but there were too few single trials for a noise-corrected score";
     }
-    long folds = fits.stream().map(FitMethods::heldOutFold).distinct().count();
     String seeds = fits.size() > folds ? " with " + fits.size() / folds + " seeds" : "";
     return "%s, and report the noise-corrected R\u00b2 in the held-out trials (%s) beside that of the %s PSTH of the training trials"
         .formatted(

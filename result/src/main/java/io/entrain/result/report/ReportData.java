@@ -19,6 +19,7 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
@@ -115,8 +116,9 @@ public final class ReportData {
     ObjectNode json = withoutNetwork(directory);
     new StudySection(directory, scores).addTo(json, fits);
     scores.stream().findFirst().flatMap(score -> NeuronAttributes.imaging(score.directory())).ifPresent(text -> json.put("imaging", text));
-    Ablation.mean(scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList())
-        .ifPresent(mean -> json.set("ablation", Json.of(mean)));
+    List<Path> summaries = scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList();
+    Ablation.mean(summaries).ifPresent(mean -> json.set("ablation", Json.of(mean)));
+    SignalScore.mean(summaries).ifPresent(mean -> json.set("signals", Json.of(mean)));
     addStimulationScores(json, scores.stream().map(FoldScore::directory).toList());
     scores.stream().map(FoldScore::directory)
         .filter(fit -> StoredResults.in(fit).test().filter(test -> test.state() == StoredResult.State.CURRENT).isPresent()).findFirst()

@@ -50,10 +50,23 @@ const Verdicts = () => {
       Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}</section>`;
 };
 
+/** The scores of a network that has learned signals. Mean responses say little about it. */
+const SignalScore = ({ score }) => html`<section class="cards" id="score">
+  <${Card} value=${`${fixed(score.network_gain.value, 4)} ± ${fixed(score.network_gain.error, 4)}`}>
+    <b>Network minus PSTH</b>, in bits per spike ± paired s.e. Judge by it.<//>
+  <${Card} value=${fixed(score.network, 4)}><b>Network:</b> bits per spike in ${score.trials} held-out single trials.<//>
+  <${Card} value=${fixed(score.glm, 4)}><b>GLM:</b> the regression whose rates the network has learned.<//>
+  <${Card} value=${fixed(score.psth, 4)}><b>PSTH:</b> the mean response in each condition.<//>
+  ${score.without_recurrence != null && html`<${Card} value=${fixed(score.without_recurrence, 4)}>
+    <b>Without recurrence</b> among the hidden neurons.<//>`}</section>`;
+
 /** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */
 const Score = () => {
   const { comparison } = data;
   const fit = currentFit();
+  if (fit?.signals) {
+    return html`<${SignalScore} score=${fit.signals} /><${Conclusion} /><${FitOverview} />`;
+  }
   const groups = comparison.group;
   const known = groups.map((_, row) => row).filter(row => comparison.explained[row] !== "");
   const heldOut = known.find(row => groups[row].startsWith("held out"));

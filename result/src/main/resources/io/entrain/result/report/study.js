@@ -11,6 +11,9 @@ const disagreements = ({ fits }) => [
 ].filter(Boolean);
 
 const StudyScore = ({ complete }) => {
+  if (data.signals) {
+    return html`<${SignalScore} score=${data.signals} />`;
+  }
   const { explained, psth_baseline: baseline, denoised_baseline: denoised, denoised_difference: difference } = data.means;
   const share = ({ mean: value, error }) => value == null ? "–" : withError(100 * value, error == null ? "" : 100 * error);
   const checks = tally(complete.map(fit => fit.check ?? "unknown"));
