@@ -53,6 +53,7 @@
         <include>validation/results.csv</include>
         <include>gpu.sh</include>
         <include>gpu-bundle.sh</include>
+        <include>gpu/*</include>
       </includes>
       <fileMode>0755</fileMode>
     </fileSet>
