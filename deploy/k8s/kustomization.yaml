@@ -12,6 +12,10 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/args/-
         value: --gpus=1
+      # The driver keeps compiled kernels here. The root file system is read-only, so each job would otherwise compile them again.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value: {name: CUDA_CACHE_PATH, value: /tmp/cuda}
       # Kubernetes restarts a node whose GPU fails.
       - op: add
         path: /spec/template/spec/containers/0/args/-

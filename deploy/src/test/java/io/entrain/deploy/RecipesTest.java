@@ -53,6 +53,9 @@ class RecipesTest {
         .containsExactlyElementsOf(nodes::fieldNames);
     String patch = yaml("k8s/kustomization.yaml").getFirst().path("patches").get(0).path("patch").asText();
     assertThat(options(patch)).contains("--gpus").isSubsetOf(optionsOfNode());
+    assertThat(kind("StatefulSet").at("/spec/template/spec/containers/0/volumeMounts").findValuesAsText("mountPath"))
+        .as("writable folders, for the compiled kernels")
+        .contains(value(patch, "CUDA_CACHE_PATH, value: ").replaceFirst("/cuda}$", ""));
   }
 
   @Test
