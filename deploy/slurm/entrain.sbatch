@@ -3,7 +3,7 @@
 #
 #   sbatch --nodes=4 deploy/slurm/entrain.sbatch DIR LOOPS       DIR: initialised data directory on a shared file system
 #
-# With GPUs, for example two on each host: add --gpus-per-node=2.
+# With GPUs, for example two on each host: add --gpus-per-node=2 or --gres=gpu:2. The job fails if they do not work.
 #
 # Five minutes before the time limit, Slurm sends SIGUSR1. All nodes then save and end, and the job is queued again. It continues from its
 # checkpoint, with the same result as without interruption. After scancel and on preemption, Slurm sends SIGTERM, and the nodes save and end
@@ -56,14 +56,24 @@ for host in "${hosts[@]}"; do
 done
 "$entrain" certs "$credentials/certs" "${names[@]}"
 
+# --exclusive gives a job all GPUs of its hosts, so only those count that it has asked for: a number for each host, or any by other options.
+asked=$(scontrol show job "$SLURM_JOB_ID" | grep -E '^ *TresPer[A-Za-z]+=.*gres[:/]gpu\b' || true)
+if [[ $asked =~ TresPer(Node|Task)=[^[:space:]]*gres[:/]gpu(:[^:=,[:space:]]*[a-zA-Z][^:=,[:space:]]*)?([:=]([0-9]+))? ]]; then
+  export ENTRAIN_GPUS=${BASH_REMATCH[4]:-1}
+elif [ -n "$asked" ]; then
+  unset ENTRAIN_GPUS
+else
+  export ENTRAIN_GPUS=0
+fi
+
 # One node on each host, with three quarters of the job's memory there.
 if [ -n "${SLURM_MEM_PER_NODE:-}" ]; then
   export ENTRAIN_JAVA_OPTS="${ENTRAIN_JAVA_OPTS:-} -Xmx$((SLURM_MEM_PER_NODE * 3 / 4))m"
 fi
 # shellcheck disable=SC2016
-srun --kill-on-bad-exit=0 bash -c 'exec "$0" node --name "$SLURMD_NODENAME" --host "$SLURMD_NODENAME" --gpus "${SLURM_GPUS_ON_NODE:-0}" "$@" --tls "'"$credentials"'/certs/$SLURMD_NODENAME"' \
+srun --kill-on-bad-exit=0 bash -c 'exec "$0" node --name "$SLURMD_NODENAME" --host "$SLURMD_NODENAME" --gpus "${ENTRAIN_GPUS:-${SLURM_GPUS_ON_NODE:-0}}" "$@" --tls "'"$credentials"'/certs/$SLURMD_NODENAME"' \
   "$entrain" --root "$root" --queue "$directory" --token "$credentials/token" --join "$join" --min-nodes "${#hosts[@]}" \
-  --port "$base" --api-port $((base + 1)) --data-port $((base + 2)) --grace 240s &
+  --port "$base" --api-port $((base + 1)) --data-port $((base + 2)) --grace 240s ${asked:+--gpus-required} &
 nodes=$!
 
 # Signal the nodes directly: srun would kill them if it received the signal.

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A real Slurm for one test, with its own key and ports. Its hosts are addresses of the loopback interface. */
+/** A real Slurm for one test, with its own key and ports. Its hosts are addresses of the loopback interface, with three pretended GPUs. */
 final class PrivateSlurm implements AutoCloseable {
   /** Not 127.0.0.1: each node also listens there if it can, and could take the port from the node of that host. */
   static final List<String> HOSTS = List.of("127.0.0.2", "127.0.0.3");
@@ -34,6 +34,8 @@ final class PrivateSlurm implements AutoCloseable {
       ProctrackType=proctrack/linuxproc
       TaskPlugin=task/none
       MpiDefault=none
+      SelectType=select/cons_tres
+      GresTypes=gpu
       ReturnToService=2
       SlurmdParameters=config_overrides
       SchedulerParameters=sched_interval=2,batch_sched_delay=0
@@ -57,9 +59,10 @@ final class PrivateSlurm implements AutoCloseable {
     StringBuilder text =
         new StringBuilder(CONFIGURATION.formatted(run("hostname", "-s"), freePort(), System.getProperty("user.name"), folder));
     for (String host : HOSTS) {
-      text.append("NodeName=%1$s NodeAddr=%1$s Port=%2$d CPUs=1\n".formatted(host, freePort()));
+      text.append("NodeName=%1$s NodeAddr=%1$s Port=%2$d CPUs=1 Gres=gpu:a100:3\n".formatted(host, freePort()));
     }
     Files.writeString(folder.resolve("slurm.conf"), text);
+    Files.writeString(folder.resolve("gres.conf"), "Name=gpu Type=a100 File=/dev/null,/dev/zero,/dev/full\n");
     run("/usr/sbin/mungekey", "--keyfile=munge.key");
     daemon(
         "/usr/sbin/munged", "--foreground", "--force", "--key-file=" + folder.resolve("munge.key"),

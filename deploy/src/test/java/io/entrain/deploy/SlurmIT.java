@@ -24,6 +24,15 @@ class SlurmIT {
   private static final String RECIPE = Path.of("slurm/entrain.sbatch").toAbsolutePath().toString();
   private static final String ENDLESS = "1000000";
 
+  /** Stands in for Entrain. Its node writes its options for GPUs to a file, and its cluster answers once that exists. */
+  private static final String ECHOING_NODE = """
+      #!/bin/sh
+      case $1 in
+        node) echo "$@" | grep -oE -e '--gpus( [0-9]+|-required)' | xargs >new && mv new "gpus-$SLURM_JOB_ID" ;;
+        nodes) test -e "gpus-$SLURM_JOB_ID" ;;
+      esac
+      """;
+
   @TempDir
   Path folder;
 
@@ -45,6 +54,23 @@ class SlurmIT {
         .untilAsserted(
             () -> assertThat(slurm.run("scontrol", "show", "job", job)).containsPattern("JobState=(COMPLETED|FAILED|CANCELLED)"));
     assertThat(slurm.field(job, "JobState")).as(Files.readString(folder.resolve("slurm-" + job + ".out"))).isEqualTo(state);
+  }
+
+  @Test
+  void shouldRequireTheGpusThatWereAskedForAndUseNoOthers() throws IOException, InterruptedException {
+    Path entrain = Files.writeString(folder.resolve("entrain"), ECHOING_NODE);
+    assertThat(entrain.toFile().setExecutable(true)).isTrue();
+    Map<String, String> expected = Map.of(
+        "--nodes=1", "--gpus 0", "--gpus-per-node=2", "--gpus 2 --gpus-required", "--gres=gpu:a100:2", "--gpus 2 --gpus-required",
+        "--gres=gpu:a100", "--gpus 1 --gpus-required", "--gpus=3", "--gpus 3 --gpus-required");
+    try (PrivateSlurm slurm = new PrivateSlurm(folder, Map.of("ENTRAIN", entrain.toString()))) {
+      slurm.start();
+      for (Map.Entry<String, String> request : expected.entrySet()) {
+        String job = slurm.run("sbatch", "--parsable", request.getKey(), RECIPE, Files.createTempDirectory(folder, "a").toString(), "1");
+        awaitState(slurm, job, "COMPLETED");
+        assertThat(folder.resolve("gpus-" + job)).as(request.getKey()).hasContent(request.getValue());
+      }
+    }
   }
 
   @Test
