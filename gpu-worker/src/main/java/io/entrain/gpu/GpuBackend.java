@@ -105,6 +105,11 @@ public final class GpuBackend implements Backend {
     return facts.stream().map(GpuBackend::describe).collect(Collectors.joining("; "));
   }
 
+  @Override
+  public List<String> deviceNames() {
+    return facts.stream().map(DeviceFacts::name).toList();
+  }
+
   private static String describe(DeviceFacts facts) {
     return "%s, %d GiB, %d multiprocessors".formatted(facts.name(), facts.memoryBytes() >> GIBIBYTE_SHIFT, facts.multiprocessors());
   }

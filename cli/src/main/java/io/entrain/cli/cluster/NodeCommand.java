@@ -110,7 +110,8 @@ public final class NodeCommand extends BaseCommand {
   @Option(
       names = "--gpus",
       paramLabel = "N",
-      description = "Number of NVIDIA GPUs that simulate in place of the threads (default: 0). If they do not work, the threads do.")
+      description = "Number of NVIDIA GPUs that simulate in place of the threads (default: 0). If fewer work, those do, or else the "
+          + "threads.")
   private @Nullable Integer gpus;
 
   @Option(

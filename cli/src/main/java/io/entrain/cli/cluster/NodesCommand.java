@@ -55,7 +55,7 @@ public final class NodesCommand extends ClientCommand {
     return part.isNumber() ? Math.round(100 * part.asDouble()) + " %" : "";
   }
 
-  /** The number of GPUs that simulate, and how many the machine has. */
+  /** The number of GPUs that simulate, and how many the node may use. */
   private static String gpus(int used, int all) {
     return all == 0 ? Integer.toString(used) : used + " of " + all;
   }

@@ -24,7 +24,13 @@ public record JobHardware(@Nullable Integer threads, int gpus, List<Integer> gpu
     return gpus == 0
         ? Optional.empty()
         : Backend.named(System.getProperty(Backend.PROPERTY, Backend.GPU))
-            .map(machine -> (gpuIds.isEmpty() ? machine : machine.restrictedTo(gpuIds)).using(gpus));
+            .map(machine -> (gpuIds.isEmpty() ? machine : machine.restrictedTo(gpuIds)).using(gpus)).map(this::withinVisible);
+  }
+
+  /** A process can see fewer GPUs than a batch system counts, for example only one instance of MIG. */
+  private Backend withinVisible(Backend wanted) {
+    int visible = wanted.deviceNames().size();
+    return gpusRequired || visible == 0 || visible >= gpus ? wanted : wanted.using(visible);
   }
 
   /** The context of a job on this hardware. */

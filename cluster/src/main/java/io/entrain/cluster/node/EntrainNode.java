@@ -163,6 +163,10 @@ public final class EntrainNode {
       throw new ConfigException(setting + ": " + reason);
     });
     gpus.unavailable().ifPresent(reason -> notices.accept("this node simulates with its processors: " + reason));
+    int working = hardware.capacity().usedGpus();
+    if (working > 0 && working < use.count()) {
+      notices.accept(setting + ": this node sees only " + working + " of them, and simulates with that many");
+    }
     return hardware;
   }
 

@@ -67,7 +67,7 @@ record NodeComponents(
             new NodeProcess(
                 runtime.availableProcessors(),
                 runtime.maxMemory(),
-                Gpus.names(Gpus.DRIVER),
+                hardware.gpuNames(),
                 release,
                 ProcessHandle.current().pid(),
                 Instant.now()),

@@ -8,6 +8,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.DeviceFailedException;
 import io.entrain.engine.simulation.NetworkPartLostException;
 import io.entrain.engine.simulation.NetworkSize;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,6 +81,11 @@ public final class NodeHardware {
   /** What the node offers now. */
   public Capacity capacity() {
     return new Capacity(threads, working(), threadsPerGpu, gpus.map(Backend::deviceBytes).orElse(0L), required);
+  }
+
+  /** The names of the GPUs that the node may use. */
+  public List<String> gpuNames() {
+    return gpus.map(Backend::deviceNames).orElse(List.of());
   }
 
   private int working() {

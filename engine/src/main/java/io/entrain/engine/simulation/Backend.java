@@ -61,6 +61,11 @@ public interface Backend {
     return List.of(this);
   }
 
+  /** The names that vendors give its devices; none for processors. */
+  default List<String> deviceNames() {
+    return List.of();
+  }
+
   /** This backend, as if the machine had only the devices with these numbers in {@link #devices}. */
   default Backend restrictedTo(List<Integer> numbers) {
     return this;

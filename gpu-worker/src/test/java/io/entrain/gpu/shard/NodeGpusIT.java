@@ -8,6 +8,7 @@ import io.entrain.cluster.node.TestCluster;
 import io.entrain.cluster.node.TestCluster.TestNode;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.RunState;
+import io.entrain.cluster.shard.NodeHardware;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.NetworkSize;
@@ -171,6 +172,20 @@ public class NodeGpusIT {
     try (TestCluster cluster = cluster(MEMORY, MEMORY)) {
       assertTrainsOnGpu(cluster.start("node", Map.of("gpu-ids", List.of(1))), 1);
     }
+  }
+
+  @Test
+  void shouldTrainOnTheGpusThatItSeesIfItIsGivenMore() throws Exception {
+    try (TestCluster cluster = cluster(MEMORY)) {
+      assertTrainsOnGpu(cluster.start("node", Map.of("gpus", 2)), 0);
+    }
+  }
+
+  @Test
+  void shouldNameOnlyTheGpusThatItMayUse() {
+    Backend second = new InterpretedGpus(MEMORY, MEMORY).backend().restrictedTo(List.of(1));
+    assertThat(NodeHardware.gpus(second, false, 1, 50).gpuNames()).containsExactly("PTX interpreter");
+    assertThat(NodeHardware.processors(1).gpuNames()).isEmpty();
   }
 
   @Test
