@@ -3,7 +3,7 @@ package io.entrain.gpu.driver;
 import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
 
-/** Kernels that the driver has compiled. It keeps the result on disk, so that this takes seconds only once. */
+/** Kernels that the driver has compiled. It keeps the result on disk, so that this is slow only once. */
 final class CudaModule implements KernelModule {
   private static final int LOG_BYTES = 8192;
   private final CudaDriver driver;

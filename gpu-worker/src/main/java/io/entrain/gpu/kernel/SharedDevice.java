@@ -5,7 +5,6 @@ import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.Kernel;
-import io.entrain.gpu.driver.KernelModule;
 import io.entrain.gpu.driver.MappedBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +31,8 @@ public final class SharedDevice {
 
   private static final int WAIT_MS = 200;
 
+  private static final String SMALL_KERNEL = "digest_f32";
+
   private final String name;
   private final Supplier<GpuDriver> opener;
   private final String ptx;
@@ -42,7 +43,6 @@ public final class SharedDevice {
   private final List<MappedBuffer> unusedMapped = new ArrayList<>();
 
   private @Nullable GpuDriver driver;
-  private @Nullable KernelModule module;
   private volatile @Nullable GpuException failure;
 
   /**
@@ -93,14 +93,14 @@ public final class SharedDevice {
   }
 
   /**
-   * Bytes of its memory that can be allocated now. Also compiles the kernels, so that a device that refuses them is known early.
+   * Bytes of its memory that can be allocated now. Also compiles a kernel, so that a device that refuses it is known early.
    *
    * @param wanted if fewer bytes are free, this waits for up to a second for the arrays of networks to which nobody refers any more
    * @throws DeviceFailedException as {@link #call}
    */
   public long freeBytes(long wanted) {
     return call(() -> {
-      module();
+      kernel(SMALL_KERNEL);
       collectGarbage(wanted);
       return driver().freeBytes();
     });
@@ -181,17 +181,13 @@ public final class SharedDevice {
     return open;
   }
 
-  /** Finds a kernel, which all networks share. Only for work that {@link #call} runs. */
+  /** Compiles a kernel, which all networks share. Only for work that {@link #call} runs. */
   Kernel kernel(String kernelName) {
-    return kernels.computeIfAbsent(kernelName, _ -> new SharedKernel(module().kernel(kernelName)));
-  }
-
-  private KernelModule module() {
-    KernelModule loaded = module;
-    if (loaded == null) {
-      loaded = driver().load(ptx);
-      module = loaded;
-    }
-    return loaded;
+    return kernels.computeIfAbsent(kernelName, _ -> {
+      Kernel kernel = driver().load(Ptx.ofKernel(ptx, kernelName)).kernel(kernelName);
+      // The limit belongs to the kernel, so it must suit every network.
+      kernel.permitSharedBytes(driver().facts().sharedBytesPerBlock());
+      return kernel;
+    });
   }
 }
