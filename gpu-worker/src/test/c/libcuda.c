@@ -1,6 +1,7 @@
 // Stands in for the library of NVIDIA's driver, so that a test can see what reaches it. Memory of the device is memory of the host.
 // A kernel "echo_N" copies its N bytes of arguments to the address that they begin with, and the shape of the launch behind them. Other
-// kernels do nothing. CUDA_DEVICES and CUDA_DRIVER_VERSION in the environment say what it finds; with CUDA_HANGS, kernels do not end.
+// kernels do nothing. CUDA_DEVICES, CUDA_DRIVER_VERSION, CUDA_CAPABILITY, CUDA_WATCHDOG and CUDA_COOPERATES in the environment say what it
+// finds; with CUDA_HANGS, kernels do not end.
 // From the first use of the function or kernel on that CUDA_FAILS names, nothing works, as after an error that ends CUDA in a process.
 // With CUDA_COMPILES, loading kernels lasts until the test closes the named pipe at this path.
 // CUDA_INIT_ERROR and CUDA_LOAD_ERROR are the errors with which the start of the driver and the loading of kernels fail.
@@ -41,7 +42,8 @@ int cuDeviceGet(int *device, int ordinal) { *device = ordinal; return 0; }
 int cuDeviceGetName(char *name, int size, int device) { snprintf(name, size, "Stand-in %d", device); return 0; }
 int cuDeviceTotalMem_v2(size_t *bytes, int device) { *bytes = 1 << 30; return 0; }
 int cuDeviceGetAttribute(int *value, int attribute, int device) {
-  *value = attribute == 16 ? 132 : attribute == 75 ? number("CUDA_CAPABILITY", 9) : attribute == 76 ? 0 : attribute == 97 ? 232448 : -1;
+  *value = attribute == 16 ? 132 : attribute == 75 ? number("CUDA_CAPABILITY", 9) : attribute == 76 ? 0 : attribute == 97 ? 232448
+         : attribute == 17 ? number("CUDA_WATCHDOG", 0) : attribute == 95 ? number("CUDA_COOPERATES", 1) : -1;
   return 0;
 }
 int cuCtxCreate_v2(void **context, unsigned flags, int device) { WORKS; *context = (void *)(size_t)(device + 1); return 0; }

@@ -39,7 +39,7 @@ public final class GpuBackend implements Backend {
   private static final Duration WAIT_LIMIT = GpuDriver.TIMEOUT.dividedBy(2);
 
   /** For plans on machines without a GPU. The memory that a network needs hardly depends on the device. */
-  private static final DeviceFacts USUAL = new DeviceFacts("GPU", 80L << GIBIBYTE_SHIFT, 132, 227 << 10, 90);
+  private static final DeviceFacts USUAL = new DeviceFacts("GPU", 80L << GIBIBYTE_SHIFT, 132, 227 << 10, 90, false);
 
   private final List<SharedDevice> devices;
   private final List<DeviceFacts> facts;

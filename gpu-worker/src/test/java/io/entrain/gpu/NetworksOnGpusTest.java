@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class NetworksOnGpusTest {
   private static final String LARGE = "seed = 1, Ncells = 20000, K = 0, L = 50, PCompute = fast\n";
 
-  private static final DeviceFacts FACTS = new DeviceFacts("Test", 1 << 30, 4, 227 << 10, 90);
+  private static final DeviceFacts FACTS = new DeviceFacts("Test", 1 << 30, 4, 227 << 10, 90, false);
 
   private static NetworkSize network(String parameters) {
     return new NetworkSize(ConfigLoader.parse(parameters, Path.of("")).experiment(), 100, 20_000, true);

@@ -132,11 +132,22 @@ public final class Devices {
       CudaDriver.check(library, library.device(handle, i), "GPU " + i + " cannot be used");
       all.add(new Device(library, handle[0], facts(library, handle[0])));
     }
-    List<Device> usable = all.stream().filter(device -> device.facts().computeCapability() >= MIN_CAPABILITY).toList();
+    List<Device> usable = all.stream().filter(device -> defect(device).isEmpty()).toList();
     if (usable.isEmpty()) {
-      throw new GpuException("The GPU is too old: " + all.getFirst().facts().name() + ". Entrain needs compute capability 7.0 or newer.");
+      throw new GpuException(defect(all.getFirst()).orElseThrow());
     }
     return usable;
+  }
+
+  /** Why a device cannot run the kernels, as a sentence; empty if it can. */
+  private static Optional<String> defect(Device device) {
+    String name = device.facts().name();
+    if (device.facts().computeCapability() < MIN_CAPABILITY) {
+      return Optional.of("The GPU is too old: " + name + ". Entrain needs compute capability 7.0 or newer.");
+    } else if (attribute(device.library(), device.handle(), DriverLibrary.COOPERATIVE_LAUNCHES) == 0) {
+      return Optional.of("The driver offers no cooperative launches for " + name + ", which Entrain needs; update the driver.");
+    }
+    return Optional.empty();
   }
 
   private static DeviceFacts facts(DriverLibrary library, long device) {
@@ -149,7 +160,8 @@ public final class Devices {
         bytes[0],
         attribute(library, device, DriverLibrary.MULTIPROCESSORS),
         attribute(library, device, DriverLibrary.SHARED_BYTES_PER_BLOCK),
-        10 * attribute(library, device, DriverLibrary.CAPABILITY_MAJOR) + attribute(library, device, DriverLibrary.CAPABILITY_MINOR));
+        10 * attribute(library, device, DriverLibrary.CAPABILITY_MAJOR) + attribute(library, device, DriverLibrary.CAPABILITY_MINOR),
+        attribute(library, device, DriverLibrary.WATCHDOG) != 0);
   }
 
   private static int attribute(DriverLibrary library, long device, int attribute) {

@@ -13,8 +13,10 @@ interface DriverLibrary {
   /** Flags and attributes, as {@code cuda.h} numbers them. */
   int MULTIPROCESSORS = 16;
 
+  int WATCHDOG = 17;
   int CAPABILITY_MAJOR = 75;
   int CAPABILITY_MINOR = 76;
+  int COOPERATIVE_LAUNCHES = 95;
   int SHARED_BYTES_PER_BLOCK = 97;
 
   /** Memory of the host that all devices can reach. */

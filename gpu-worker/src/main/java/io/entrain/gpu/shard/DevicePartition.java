@@ -88,7 +88,7 @@ class DevicePartition implements Partition {
     return inputs.layout().range();
   }
 
-  /** Connects partitions if each has its own device. */
+  /** Connects partitions if each has its own device, and if their kernels may wait for each other as long as it takes. */
   @Override
   public final boolean connect(List<? extends Partition> all) {
     List<DevicePartition> partitions = all.stream().map(DevicePartition.class::cast).toList();
@@ -97,6 +97,9 @@ class DevicePartition implements Partition {
       return false;
     }
     if (all.size() > 1) {
+      if (devices.stream().anyMatch(each -> each.call(each::facts).watchdog())) {
+        return false;
+      }
       Peers peers = new Peers(devices, all.stream().map(Partition::range).toList(), time.delaySteps());
       partitions.forEach(partition -> partition.exchange.connect(peers, partitions.indexOf(partition)));
     }

@@ -45,7 +45,8 @@ final class CudaDriverIT {
   @ValueSource(booleans = {false, true})
   void shouldPassEverythingToTheDriver(boolean direct) throws IOException {
     assertThat(run(direct, Map.of(), "use")).containsExactly(
-        "DeviceFacts[name=Stand-in 0, memoryBytes=1073741824, multiprocessors=132, sharedBytesPerBlock=232448, computeCapability=90]",
+        "DeviceFacts[name=Stand-in 0, memoryBytes=1073741824, multiprocessors=132, sharedBytesPerBlock=232448, computeCapability=90, "
+            + "watchdog=false]",
         "copied true",
         "mapped [4711.0, 4712.0]",
         "filled [0, 7]",
@@ -67,6 +68,8 @@ final class CudaDriverIT {
         .containsExactly("The NVIDIA driver is too old: it supports CUDA 10.2, and Entrain needs 11.0.");
     assertThat(run(direct, Map.of("CUDA_CAPABILITY", "6")))
         .containsExactly("The GPU is too old: Stand-in 0. Entrain needs compute capability 7.0 or newer.");
+    assertThat(run(direct, Map.of("CUDA_COOPERATES", "0")))
+        .containsExactly("The driver offers no cooperative launches for Stand-in 0, which Entrain needs; update the driver.");
     assertThat(run(direct, Map.of("JDK_JAVA_OPTIONS", "--illegal-native-access=deny"))).contains(
         "Java does not permit native code: start it with --enable-native-access=ALL-UNNAMED.");
   }
@@ -76,8 +79,14 @@ final class CudaDriverIT {
   void shouldGiveAdviceOnErrorsOfTheInstallation(boolean direct) throws IOException {
     assertThat(run(direct, Map.of("CUDA_INIT_ERROR", "802"))).singleElement().asString()
         .startsWith("The NVIDIA driver does not work: CUDA_ERROR_SYSTEM_NOT_READY (").contains("start nvidia-fabricmanager");
+    assertThat(run(direct, Map.of("CUDA_INIT_ERROR", "999"))).singleElement().asString().contains("run 'nvidia-modprobe -u -c=0'");
     assertThat(run(direct, Map.of("CUDA_LOAD_ERROR", "221"), "load")).last().asString()
         .startsWith("the driver refuses the kernels: CUDA_ERROR_JIT_COMPILER_NOT_FOUND (").contains("install libnvidia-ptxjitcompiler");
+  }
+
+  @Test
+  void shouldFindAWatchdog() throws IOException {
+    assertThat(run(false, Map.of("CUDA_WATCHDOG", "1"))).singleElement().asString().endsWith("watchdog=true]");
   }
 
   @ParameterizedTest

@@ -50,6 +50,7 @@ public final class PtxDriver implements GpuDriver {
   /** Whether a kernel was launched since the host last waited. */
   private boolean launched;
 
+  private boolean watchdog;
   private volatile boolean refusing;
   private final AtomicInteger refusals = new AtomicInteger();
 
@@ -68,6 +69,12 @@ public final class PtxDriver implements GpuDriver {
     this.memoryBytes = memoryBytes;
     this.memory = new DeviceMemory(memoryBytes);
     this.random = new SplittableRandom(seed);
+  }
+
+  /** Makes this a device that says that its kernels must not run for long. */
+  public PtxDriver withWatchdog() {
+    watchdog = true;
+    return this;
   }
 
   /** What each kernel has done so far, by its name. */
@@ -98,7 +105,7 @@ public final class PtxDriver implements GpuDriver {
 
   @Override
   public DeviceFacts facts() {
-    return new DeviceFacts("PTX interpreter", memoryBytes, MULTIPROCESSORS, SHARED_BYTES, 90);
+    return new DeviceFacts("PTX interpreter", memoryBytes, MULTIPROCESSORS, SHARED_BYTES, 90, watchdog);
   }
 
   @Override

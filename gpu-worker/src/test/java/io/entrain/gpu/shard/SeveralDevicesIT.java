@@ -101,6 +101,16 @@ class SeveralDevicesIT {
     assertThat(ofFirst).hasValue(ofOne.get());
   }
 
+  /** The system would reset a device whose kernel waits for long, for example while the garbage collector stops the other's thread. */
+  @Test
+  void shouldPassSpikesThroughTheHostIfADeviceHasAWatchdog() {
+    PtxDriver display = new PtxDriver(1).withWatchdog();
+    LocalNetworkPart devices = divide(NETWORK.model(), 64, device(0, _ -> true), TestBackend.device(1, display, Device.ptx()));
+    assertThat(DevicePartitionIT.learned(trained(devices).learned()))
+        .isEqualTo(DevicePartitionIT.learned(trained(OnProcessors.forTraining(NETWORK.model(), 1)).learned()));
+    assertThat(display.work()).containsKey("deliver_f32");
+  }
+
   private static LaunchHook count(AtomicInteger launches) {
     return kernel -> {
       launches.addAndGet(kernel.startsWith("steps") ? 1 : 0);
