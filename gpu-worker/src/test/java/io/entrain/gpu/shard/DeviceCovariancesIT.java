@@ -22,11 +22,11 @@ import io.entrain.engine.learning.GainState;
 import io.entrain.engine.learning.LaneLayout;
 import io.entrain.engine.learning.Sharing;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.gpu.TestDevices;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.TriangleLayout;
-import io.entrain.gpu.ptx.PtxDriver;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.SplittableRandom;
@@ -147,7 +147,7 @@ class DeviceCovariancesIT {
     GainState processors = solver.covariance();
     NumericsConfig numerics =
         new NumericsConfig(precision, new CovarianceConfig.Stored(CovarianceFormat.valueOf(precision.name()), 1), byRows);
-    Device device = new Device(TestBackend.device(0, new PtxDriver(1), Device.ptx()), precision);
+    Device device = new Device(TestBackend.device(0, TestDevices.open(0), Device.ptx()), precision);
     PlasticLayout layout = new PlasticLayout(plastic, plastic.rows(), Sharing.NONE);
     int[] sources = layout.sources(plastic, IntUnaryOperator.identity(), plastic.synapses());
     GainVectors vectors = GainVectors.allocate(device, sources);

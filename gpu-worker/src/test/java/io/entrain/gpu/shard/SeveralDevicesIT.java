@@ -15,6 +15,7 @@ import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.engine.simulation.WeightDigest;
+import io.entrain.gpu.TestDevices;
 import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
@@ -43,7 +44,7 @@ class SeveralDevicesIT {
   private static final Duration SHORT = Duration.ofSeconds(1);
 
   private static SharedDevice device(int number, LaunchHook hook) {
-    return TestBackend.device(number, LaunchHook.on(new PtxDriver(number), hook), Device.ptx());
+    return TestBackend.device(number, LaunchHook.on(TestDevices.open(number), hook), Device.ptx());
   }
 
   private static LocalNetworkPart divide(NetworkModel model, int neuronsPerBlock, SharedDevice... devices) {
@@ -149,7 +150,7 @@ class SeveralDevicesIT {
   @Test
   void shouldNameTheDeviceThatDoesNotAnswer() {
     SharedDevice second = device(1, afterTwo(_ -> false));
-    LocalNetworkPart devices = divide(NETWORK.model(), 64, TestBackend.device(0, new PtxDriver(0), Device.ptx(), SHORT), second);
+    LocalNetworkPart devices = divide(NETWORK.model(), 64, TestBackend.device(0, TestDevices.open(0), Device.ptx(), SHORT), second);
     assertThatThrownBy(() -> devices.run(TrialKind.TRAINING, NETWORK.inputs(0), TrialObserver.NONE))
         .isInstanceOf(DeviceFailedException.class)
         .hasMessage("GPU 1 (interpreter) has failed: it sent no spikes for 1.0 s");
@@ -176,7 +177,7 @@ class SeveralDevicesIT {
   @Test
   void shouldEndKernelsWhoseBlocksDoNotArrive() {
     String withoutArrivals = Device.ptx().replaceAll("(atom|red)\\.global\\.add\\.u32 [^;]*, 1;", "");
-    SharedDevice device = TestBackend.device(0, new PtxDriver(1), withoutArrivals, SHORT);
+    SharedDevice device = TestBackend.device(0, TestDevices.open(0), withoutArrivals, SHORT);
     assertThatThrownBy(() -> trained(divide(NETWORK.model(), 64, device)))
         .hasMessage("GPU 0 (interpreter) has failed: some threads of a kernel did not answer for 1.0 s");
   }

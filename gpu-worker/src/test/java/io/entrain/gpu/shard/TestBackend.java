@@ -3,16 +3,16 @@ package io.entrain.gpu.shard;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.PartitionFactory;
+import io.entrain.gpu.TestDevices;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.Blocks;
-import io.entrain.gpu.ptx.PtxDriver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Simulates partitions by the interpreter of PTX. Blocks of threads are small, so that there are several, which wait for each other. */
+/** Simulates partitions on {@link TestDevices}. Blocks of threads are small, so that there are several, which wait for each other. */
 public final class TestBackend implements Backend {
   static final String NAME = "interpreter";
   private static final int NEURONS_PER_BLOCK = 32;
@@ -25,7 +25,7 @@ public final class TestBackend implements Backend {
 
   /** A backend for {@link java.util.ServiceLoader}. */
   public TestBackend() {
-    this(NEURONS_PER_BLOCK, device(0, new PtxDriver(1), Device.ptx()));
+    this(NEURONS_PER_BLOCK, device(0, TestDevices.open(0), Device.ptx()));
   }
 
   /**
