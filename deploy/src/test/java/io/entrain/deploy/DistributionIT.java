@@ -58,7 +58,7 @@ class DistributionIT {
     }
   }
 
-  /** To find the libraries that it needs, the script tries the whole check of GPUs on processors. */
+  /** The second archive is made from the cache of the first. */
   @Test
   @Tag("slow")
   void shouldMakeAnArchiveThatChecksGpusWithoutJava(@TempDir Path copy) throws IOException, InterruptedException {
@@ -66,8 +66,9 @@ class DistributionIT {
     String script =
         """
         cd "$1"
-        benchmarks/gpu-bundle.sh gpu.tar
-        tar -xf gpu.tar
+        XDG_CACHE_HOME=$1/cache benchmarks/gpu-bundle.sh first.tar.xz
+        XDG_CACHE_HOME=$1/cache benchmarks/gpu-bundle.sh gpu.tar.xz
+        tar -xJf gpu.tar.xz
         rm -r bin lib
         cd entrain-gpu
         # A cache that is made in the background would still be written while the directory is deleted.
@@ -82,10 +83,10 @@ class DistributionIT {
     String script =
         """
         CUDA_VISIBLE_DEVICES= TMPDIR=$1 benchmarks/gpu.sh all || echo "exit code $?"
-        sed 's/^/kept: /' "$1"/entrain-gpu-*/messages.txt
+        sed 's/^/kept: /' "$1"/entrain-gpu-*/results.txt
         """;
     assertThat(run("sh", "-e", "-c", script, "sh", temporary.toString()))
-        .contains("bin/entrain' devices", "kept in " + temporary, "Report a failure", "exit code 1", "kept: no GPU can be used");
+        .contains("no GPU can be used", "bin/entrain' devices", "kept in " + temporary, "Report a failure", "exit code 1", "kept: gpu ");
   }
 
   /** The script gives names in octal, because the locale of this JVM may not support the letters. */
