@@ -1,6 +1,6 @@
 #!/bin/sh
 # Makes one archive with everything that gpu.sh needs, for a machine that has a GPU and its driver, but neither Java nor a network:
-#   benchmarks/gpu-bundle.sh entrain-gpu.tar.xz      here, in the source tree or in an unpacked release; 55 MB
+#   benchmarks/gpu-bundle.sh entrain-gpu.tar.xz      here, in the source tree or in an unpacked release; 63 MB
 #   tar -xJf entrain-gpu.tar.xz                      there
 #   entrain-gpu/benchmarks/gpu.sh all
 # Java, the libraries and the known results take minutes to compress. They are kept in the cache of Entrain, so that the next archive takes
