@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.entrain</groupId>
   <artifactId>entrain</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>pom</packaging>
   <name>Entrain</name>
   <description>Trains recurrent networks of spiking neurons to reproduce recorded activity.</description>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.entrain</groupId>
     <artifactId>entrain</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
   <artifactId>entrain-recordings</artifactId>
   <name>Entrain recordings</name>

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>io.entrain</groupId>
       <artifactId>entrain-experiment</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
   </dependencies>
 

@@ -31,7 +31,7 @@ from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
 
-__version__ = "0.9.0"
+__version__ = "0.10.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",

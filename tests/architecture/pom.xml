@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.entrain</groupId>
     <artifactId>entrain</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>entrain-architecture-tests</artifactId>

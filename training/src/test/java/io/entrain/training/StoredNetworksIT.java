@@ -63,7 +63,8 @@ class StoredNetworksIT {
 
   /** The explained variance of 9c1aea20 and later releases has the present definition, that of 8d5e3e20 another. */
   @ParameterizedTest
-  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1", "8458bc76, 1", "f088561d, 1"})
+  @CsvSource({"8d5e3e20, 4", "9c1aea20, 1", "3b7f51d1, 1", "b5276534, 1", "8520b745, 1", "98a61585, 1", "8458bc76, 1", "f088561d, 1",
+    "903ac2aa, 1"})
   void shouldCompareOnlyValidationsOfTheSameDefinition(String release, int firstComparable) throws IOException {
     unpack(STORED.resolve(release + "-validated.zip"));
     List<LoopSummary> before = LearningCurveFile.read(directory);
@@ -80,7 +81,7 @@ class StoredNetworksIT {
 
   @Test
   void shouldCompileAndCallTheDocumentedPluginsInANewDirectory() throws IOException {
-    unpack(STORED.resolve("f088561d-plugins.zip"));
+    unpack(STORED.resolve("903ac2aa-plugins.zip"));
     Path renewed = Files.createDirectory(directory.resolve("new"));
     for (String name : Directories.names(directory)) {
       if (name.endsWith(".java") || name.equals("entrain.conf")) {
