@@ -5,10 +5,11 @@ import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
+import java.util.function.IntUnaryOperator;
 
 /**
  * The cells of a range of neurons: their membrane potentials and whatever else their model keeps from step to step. The state starts anew
- * in every trial. Not thread-safe.
+ * in every trial. A step or a reset throws a {@link io.entrain.config.ConfigException} if it diverges. Not thread-safe.
  */
 public interface FloatCells {
   /** Resets the state to that before step 1, with the potentials {@code v0}, one per neuron of the range. */
@@ -34,11 +35,17 @@ public interface FloatCells {
   float[] potentials();
 
   static FloatCells of(NeuronConstants constants, NeuronRange range) {
+    return of(constants, range, IntUnaryOperator.identity());
+  }
+
+  /** As the other method, for {@link SelectedNeurons}. {@code inNetwork} gives the neuron of the network, which messages name. */
+  static FloatCells of(NeuronConstants constants, NeuronRange range, IntUnaryOperator inNetwork) {
+    CellFaults faults = new CellFaults(constants, range.from(), inNetwork);
     return switch (constants.cell()) {
       case LifModel lif -> new FloatLifCells(lif, constants, range, FloatLifKernel.create());
-      case GlifModel glif -> new FloatGlifCells(glif, constants, range, FloatGlifKernel.create());
-      case EquationModel equations -> new FloatEquationCells(equations, constants, range);
-      case ScalarCellModel scalar -> new FloatPluginCells(scalar, constants, range);
+      case GlifModel glif -> new FloatGlifCells(glif, constants, range, FloatGlifKernel.create(), faults);
+      case EquationModel equations -> new FloatEquationCells(equations, constants, range, faults);
+      case ScalarCellModel scalar -> new FloatPluginCells(scalar, constants, range, faults);
     };
   }
 }

@@ -2,43 +2,50 @@
 package io.entrain.cell;
 
 import static io.entrain.config.CellEquations.ABOVE_THRESHOLD;
-import static io.entrain.config.CellEquations.FIRST_STATE;
 import static io.entrain.config.CellEquations.INPUT;
+import static io.entrain.config.CellEquations.NOT_HELD;
 import static io.entrain.config.CellEquations.NOT_REFRACTORY;
 import static io.entrain.config.CellEquations.POTENTIAL;
 
 import io.entrain.cell.FloatEquationKernel.Instruction;
 import io.entrain.config.CellEquations;
-import io.entrain.config.ConfigException;
 import io.entrain.engine.synapse.FloatCurrentKernel;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 /** Cells of an {@link EquationModel}. One chunk of neurons after the other is copied into the kernel, computed, and copied back. */
 final class FloatEquationCells implements FloatCells {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
-  private static final int CHUNK = 1024;
-  private static final float[] ZEROS = new float[CHUNK];
+  private static final int CHUNK = FloatEquationKernel.CHUNK;
+
+  /** Once in so many steps, the state is flushed, and checked for stability. A prime number rarely keeps time with a regular cell. */
+  private static final int INSPECTION_STEPS = 29;
+
+  /** The conversion of the potential to the unit of the equations and back can change it by so many units in the last place. */
+  private static final int ROUNDING_ULPS = 2;
 
   private final NeuronRange range;
   private final int refractorySteps;
+  private final CellFaults faults;
   private final FloatCurrentKernel currentKernel = FloatCurrentKernel.create();
-  private final FloatEquationKernel kernel;
+  private final FloatEquationState state;
+  private final FloatEquationCheck check;
+  private final float[][] stored;
+  private final float[][] computed;
   private final Instruction[] beginProgram;
   private final Instruction[] stepProgram;
   private final Instruction[] resetProgram;
 
-  /** The values of all neurons of the range, for each variable that is no intermediate result. */
-  private final float[][] stored;
+  /** The variables that decide whether a neuron is above threshold. */
+  private final int[] compared;
 
-  /** The variables that programs read from {@link #stored}, and those that they can change. */
-  private final int[] read;
+  /** Whether the last spike of a neuron has changed none of these, so that it fires again only after it has been below threshold. */
+  private final boolean[] needsCrossing;
 
-  private final int[] changed;
+  private final int[] lastStepAbove;
 
   /** The neurons that are refractory, in a ring in the order of their spikes, and the last refractory step of each neuron. */
   private final int[] refractory;
@@ -47,20 +54,21 @@ final class FloatEquationCells implements FloatCells {
   private int firstRefractory;
   private int refractoryCount;
 
-  FloatEquationCells(EquationModel model, NeuronConstants constants, NeuronRange range) {
+  FloatEquationCells(EquationModel model, NeuronConstants constants, NeuronRange range, CellFaults faults) {
     this.range = range;
+    this.faults = faults;
     CellEquations equations = model.equations();
     refractorySteps = constants.refractorySteps();
-    kernel = new FloatEquationKernel(equations.variables(), Math.min(CHUNK, range.size()));
-    beginProgram = kernel.translate(equations.begin());
-    stepProgram = kernel.translate(equations.step());
-    resetProgram = kernel.translate(equations.reset());
-    FloatNeuronArrays arrays = new FloatNeuronArrays(range);
-    int first = equations.firstParameter();
-    stored = new float[first + model.parameters().length][];
-    Arrays.setAll(stored, index -> index < first ? arrays.zeros() : arrays.of(neuron -> model.parameters()[index - first][neuron]));
-    read = IntStream.range(0, stored.length).filter(variable -> variable != ABOVE_THRESHOLD).toArray();
-    changed = IntStream.concat(IntStream.of(POTENTIAL), IntStream.range(FIRST_STATE, first)).toArray();
+    state = new FloatEquationState(model, range);
+    check = new FloatEquationCheck(state, equations.states(), faults);
+    stored = state.stored;
+    computed = state.kernel.variables;
+    beginProgram = state.kernel.translate(equations.begin());
+    stepProgram = state.kernel.translate(equations.step());
+    resetProgram = state.kernel.translate(equations.reset());
+    compared = equations.states().stream().filter(CellEquations.State::compared).mapToInt(CellEquations.State::variable).toArray();
+    needsCrossing = new boolean[range.size()];
+    lastStepAbove = new int[range.size()];
     refractory = new int[range.size()];
     refractoryUntil = new int[range.size()];
   }
@@ -71,9 +79,15 @@ final class FloatEquationCells implements FloatCells {
       stored[POTENTIAL][BEGIN + i] = (float) v0[i];
     }
     Arrays.fill(stored[NOT_REFRACTORY], 1);
+    Arrays.fill(stored[NOT_HELD], 1);
+    Arrays.fill(needsCrossing, false);
     refractoryCount = 0;
+    state.begin();
     for (int from = 0; from < range.size(); from += CHUNK) {
-      run(beginProgram, from, Math.min(CHUNK, range.size() - from));
+      int size = Math.min(CHUNK, range.size() - from);
+      state.load(from, size);
+      FloatEquationKernel.run(beginProgram, size);
+      state.store(from, size);
     }
   }
 
@@ -81,6 +95,7 @@ final class FloatEquationCells implements FloatCells {
   public int advance(FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
     while (refractoryCount > 0 && refractoryUntil[refractory[firstRefractory]] < step) {
       stored[NOT_REFRACTORY][BEGIN + refractory[firstRefractory]] = 1;
+      stored[NOT_HELD][BEGIN + refractory[firstRefractory]] = 1;
       firstRefractory = (firstRefractory + 1) % refractory.length;
       refractoryCount--;
     }
@@ -89,39 +104,33 @@ final class FloatEquationCells implements FloatCells {
     int next = count;
     for (int from = block.from(); from < end; from += CHUNK) {
       int size = Math.min(CHUNK, end - from);
-      run(stepProgram, from, size);
-      next = listFired(from, size, fired, next);
+      if (step % INSPECTION_STEPS == 1) {
+        state.flush(from, size);
+        check.requireStable(stepProgram, from, size, step, step / INSPECTION_STEPS);
+      }
+      state.load(from, size);
+      FloatEquationKernel.run(stepProgram, size);
+      int first = next;
+      next = listFired(from, size, step, fired, next);
+      check.requireBounded(from, size, step, fired, first, next);
+      state.store(from, size);
     }
     return next;
   }
 
-  private void run(Instruction[] program, int from, int size) {
-    for (int variable : read) {
-      System.arraycopy(stored[variable], BEGIN + from, kernel.variables[variable], 0, size);
-    }
-    FloatEquationKernel.run(program, size);
-    for (int variable : changed) {
-      System.arraycopy(kernel.variables[variable], 0, stored[variable], BEGIN + from, size);
-    }
-  }
-
-  /** Few neurons are above threshold, and {@code mismatch} skips the others with vector instructions. */
-  private int listFired(int from, int size, int[] fired, int count) {
-    float[] above = kernel.variables[ABOVE_THRESHOLD];
+  private int listFired(int from, int size, int step, int[] fired, int count) {
+    float[] above = computed[ABOVE_THRESHOLD];
     int next = count;
-    for (int i = 0; i < size; i++) {
-      int skipped = Arrays.mismatch(above, i, size, ZEROS, i, size);
-      if (skipped < 0) {
-        break;
-      }
-      i += skipped;
+    for (int i = FloatEquationKernel.nextNonZero(above, 0, size); i < size; i = FloatEquationKernel.nextNonZero(above, i + 1, size)) {
+      int neuron = from + i;
       if (Float.isNaN(above[i])) {
-        throw new ConfigException(
-            ("cell_model: the state of neuron %d is not a number; its equations diverge at this dt, or use a function outside of its "
-                + "domain").formatted(range.from() + from + i + 1));
+        check.requireBounded(i, neuron, step);
+        throw faults.notANumber(neuron, step, "a side of the threshold");
       }
-      if (kernel.variables[NOT_REFRACTORY][i] > 0) {
-        fired[next++] = from + i;
+      boolean stillAbove = needsCrossing[neuron] && lastStepAbove[neuron] == step - 1;
+      lastStepAbove[neuron] = step;
+      if (computed[NOT_REFRACTORY][i] > 0 && !stillAbove) {
+        fired[next++] = neuron;
       }
     }
     return next;
@@ -131,23 +140,32 @@ final class FloatEquationCells implements FloatCells {
   public void reset(int step, int[] fired, int count) {
     for (int from = 0; from < count; from += CHUNK) {
       int size = Math.min(CHUNK, count - from);
-      for (int variable : read) {
-        for (int q = 0; q < size; q++) {
-          kernel.variables[variable][q] = stored[variable][BEGIN + fired[from + q]];
-        }
-      }
+      state.load(fired, from, size);
       FloatEquationKernel.run(resetProgram, size);
-      for (int variable : changed) {
-        for (int q = 0; q < size; q++) {
-          stored[variable][BEGIN + fired[from + q]] = kernel.variables[variable][q];
-        }
+      for (int q = 0; q < size; q++) {
+        check.requireBounded(q, fired[from + q], step);
+        beginRefractoryPeriod(q, fired[from + q], step);
       }
+      state.store(fired, from, size);
     }
-    for (int q = 0; q < count; q++) {
-      stored[NOT_REFRACTORY][BEGIN + fired[q]] = 0;
-      refractoryUntil[fired[q]] = step + refractorySteps;
-      refractory[(firstRefractory + refractoryCount++) % refractory.length] = fired[q];
+  }
+
+  /** Without a reset, the potential goes on, because it is an action potential. {@code index}: that of the neuron in the kernel. */
+  private void beginRefractoryPeriod(int index, int neuron, int step) {
+    boolean reset = false;
+    for (int variable : compared) {
+      reset |= wasReset(variable, index, neuron);
     }
+    needsCrossing[neuron] = !reset;
+    stored[NOT_HELD][BEGIN + neuron] = reset || wasReset(POTENTIAL, index, neuron) ? 0 : 1;
+    stored[NOT_REFRACTORY][BEGIN + neuron] = 0;
+    refractoryUntil[neuron] = step + refractorySteps;
+    refractory[(firstRefractory + refractoryCount++) % refractory.length] = neuron;
+  }
+
+  private boolean wasReset(int variable, int index, int neuron) {
+    float after = computed[variable][index];
+    return Math.abs(after - stored[variable][BEGIN + neuron]) > ROUNDING_ULPS * Math.ulp(after);
   }
 
   @Override

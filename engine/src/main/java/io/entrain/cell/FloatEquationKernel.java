@@ -15,8 +15,13 @@ import java.util.Map;
  * need no generated code, and the result of a neuron depends neither on the vector width nor on the other neurons. Not thread-safe.
  */
 final class FloatEquationKernel {
+  /** The largest number of neurons that are computed together. */
+  static final int CHUNK = 1024;
+
   /** Powers up to this one are computed by multiplication, which is much faster than {@link StrictMath#pow}. */
   private static final int MAX_FACTORS = 8;
+
+  private static final float[] ZEROS = new float[CHUNK];
 
   /** One loop. Its result can be one of its operands. The right one of {@code exp} is scratch space. */
   record Instruction(Operation operation, float[] left, float[] right, float[] result) {}
@@ -28,7 +33,7 @@ final class FloatEquationKernel {
   private final Map<Double, float[]> constants = new HashMap<>();
   private final List<float[]> temporaries = new ArrayList<>();
 
-  /** {@code capacity}: the largest number of neurons that are computed together. */
+  /** {@code capacity}: the number of neurons for which there is room, at most {@link #CHUNK}. */
   FloatEquationKernel(int variables, int capacity) {
     this.variables = new float[variables][capacity];
     this.capacity = capacity;
@@ -99,6 +104,12 @@ final class FloatEquationKernel {
         default -> oneByOne(next, count);
       }
     }
+  }
+
+  /** The first index from {@code from} on whose value is not zero, or {@code count}. {@code mismatch} uses vector instructions. */
+  static int nextNonZero(float[] values, int from, int count) {
+    int skipped = Arrays.mismatch(values, from, count, ZEROS, from, count);
+    return skipped < 0 ? count : from + skipped;
   }
 
   private static void add(float[] left, float[] right, float[] result, int count) {

@@ -60,8 +60,10 @@ final class FloatGlifCells implements FloatCells {
   private final float[][] currentFactor;
   private final float[][] currentJump;
   private final FloatGlifKernel kernel;
+  private final CellFaults faults;
 
-  FloatGlifCells(GlifModel model, NeuronConstants constants, NeuronRange range, FloatGlifKernel kernel) {
+  FloatGlifCells(GlifModel model, NeuronConstants constants, NeuronRange range, FloatGlifKernel kernel, CellFaults faults) {
+    this.faults = faults;
     this.range = range;
     this.kernel = kernel;
     size = range.paddedSize();
@@ -119,14 +121,17 @@ final class FloatGlifCells implements FloatCells {
     return kernel.advance(this, currents, block, external, step, fired, count);
   }
 
+  /** Steps only let the state decay, so it can diverge only here, by factors above 1. */
   @Override
   public void reset(int step, int[] fired, int count) {
     for (int q = 0; q < count; q++) {
       int i = BEGIN + fired[q];
       v[i] = Math.fma(resetFactor[i], v[i], resetOffset[i]);
+      faults.checkVariable(fired[q], step, "v", v[i], 0);
       spikeThreshold[i] += spikeJump[i];
       for (int j = 0; j < afterSpike.length; j++) {
         afterSpike[j][i] = Math.fma(currentFactor[j][i], afterSpike[j][i], currentJump[j][i]);
+        faults.checkVariable(fired[q], step, "an after-spike current", afterSpike[j][i], 0);
       }
       refractoryUntil[i] = step + refractorySteps;
     }

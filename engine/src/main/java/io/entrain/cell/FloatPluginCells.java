@@ -18,14 +18,26 @@ final class FloatPluginCells implements FloatCells {
   private final int[] refractoryUntil;
   private final FloatCurrentKernel currentKernel = FloatCurrentKernel.create();
   private final float[] input;
+  private final CellFaults faults;
 
-  FloatPluginCells(ScalarCellModel model, NeuronConstants constants, NeuronRange range) {
+  /** The cells without a reset, and for these, whether they were above threshold in the last step. */
+  private final boolean[] needsCrossing;
+
+  private final boolean[] above;
+
+  FloatPluginCells(ScalarCellModel model, NeuronConstants constants, NeuronRange range, CellFaults faults) {
+    this.faults = faults;
     refractorySteps = constants.refractorySteps();
     cells = new Cell[range.size()];
     Arrays.setAll(cells, i -> model.cell(range.from() + i));
     potentials = new FloatNeuronArrays(range).zeros();
     input = potentials.clone();
     refractoryUntil = new int[range.size()];
+    above = new boolean[range.size()];
+    needsCrossing = new boolean[range.size()];
+    for (int i = 0; i < cells.length; i++) {
+      needsCrossing[i] = !PluginProbe.of(model, range.from() + i).hasReset();
+    }
   }
 
   @Override
@@ -35,6 +47,7 @@ final class FloatPluginCells implements FloatCells {
       potentials[BEGIN + i] = (float) v0[i];
     }
     Arrays.fill(refractoryUntil, -1);
+    Arrays.fill(above, false);
   }
 
   @Override
@@ -42,11 +55,16 @@ final class FloatPluginCells implements FloatCells {
     currentKernel.advance(currents, block, external, step, input);
     int next = count;
     for (int i = block.from(); i < Math.min(block.to(), cells.length); i++) {
-      if (step > refractoryUntil[i]) {
-        potentials[BEGIN + i] = (float) cells[i].advance(potentials[BEGIN + i], input[BEGIN + i]);
-        if (cells[i].fires(potentials[BEGIN + i])) {
+      if (step > refractoryUntil[i] || needsCrossing[i]) {
+        float before = potentials[BEGIN + i];
+        potentials[BEGIN + i] = (float) cells[i].advance(before, input[BEGIN + i]);
+        boolean fires = cells[i].fires(potentials[BEGIN + i]);
+        if (fires && !above[i] && step > refractoryUntil[i]) {
           fired[next++] = i;
+        } else {
+          faults.checkPotential(i, step, before, potentials[BEGIN + i], input[BEGIN + i]);
         }
+        above[i] = fires && needsCrossing[i];
       }
     }
     return next;
@@ -57,6 +75,7 @@ final class FloatPluginCells implements FloatCells {
     for (int q = 0; q < count; q++) {
       int i = fired[q];
       potentials[BEGIN + i] = (float) cells[i].reset(potentials[BEGIN + i]);
+      faults.checkVariable(i, step, "v", potentials[BEGIN + i], input[BEGIN + i]);
       refractoryUntil[i] = step + refractorySteps;
     }
   }

@@ -53,7 +53,7 @@ class GlifCellsTest {
 
   private static FloatGlifCells cells(NeuronConstants constants, FloatGlifKernel kernel) {
     NeuronRange all = new NeuronRange(0, constants.neurons());
-    return new FloatGlifCells((GlifModel) constants.cell(), constants, all, kernel);
+    return new FloatGlifCells((GlifModel) constants.cell(), constants, all, kernel, new CellFaults(constants, 0, neuron -> neuron));
   }
 
   @ParameterizedTest

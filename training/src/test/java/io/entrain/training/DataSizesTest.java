@@ -25,6 +25,6 @@ class DataSizesTest {
           reset = "v = 0; fast += b; slow += b"
         }
         """;
-    assertThat(stateBytes(cell) - stateBytes("")).isEqualTo(1000 * (3 * Float.BYTES + Double.BYTES));
+    assertThat(stateBytes(cell) - stateBytes("")).isEqualTo(1000 * (6 * Float.BYTES + Double.BYTES));
   }
 }

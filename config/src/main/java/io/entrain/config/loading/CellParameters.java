@@ -74,7 +74,7 @@ final class CellParameters implements Expression.Scope {
     return varying;
   }
 
-  /** The parameters that other ones use. */
+  /** The parameters that other ones use, and {@code dt} if one uses that. */
   Set<String> used() {
     return used;
   }
@@ -145,6 +145,9 @@ final class CellParameters implements Expression.Scope {
   @Override
   public @Nullable Term term(String name) throws ValueException {
     if (!written.containsKey(name) || name.equals(waiting.getLast())) {
+      if (name.equals("dt")) {
+        used.add(name);
+      }
       return evaluator.usedBy(KEY + "." + waiting.getLast(), name);
     }
     Term term = terms.get(name);

@@ -9,6 +9,7 @@ import static io.entrain.config.loading.CellBlock.KEY;
 
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import io.entrain.config.CellConfig;
 import io.entrain.config.CellEquations;
 import io.entrain.config.CellEquations.Assignment;
@@ -24,6 +25,8 @@ import io.entrain.config.expression.Term;
 import io.entrain.config.expression.ValueException;
 import io.entrain.config.expression.ValueText;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +44,7 @@ final class EquationReader implements Expression.Scope {
   private static final Formula.Variable POTENTIAL = new Formula.Variable(CellEquations.POTENTIAL);
   private static final Formula.Variable INPUT = new Formula.Variable(CellEquations.INPUT);
   private static final Formula.Variable NOT_REFRACTORY = new Formula.Variable(CellEquations.NOT_REFRACTORY);
+  private static final Formula.Variable NOT_HELD = new Formula.Variable(CellEquations.NOT_HELD);
 
   private final Evaluator evaluator;
   private final PerNeuronReader perNeuron;
@@ -51,6 +55,8 @@ final class EquationReader implements Expression.Scope {
 
   private final Map<String, Formula.Variable> states = new HashMap<>();
   private final Set<String> used = new HashSet<>();
+  private final Set<String> derivatives = new HashSet<>();
+  private StepDependencies dependencies = new StepDependencies();
   private int variables;
 
   EquationReader(Evaluator evaluator, PerNeuronReader perNeuron) {
@@ -100,7 +106,7 @@ final class EquationReader implements Expression.Scope {
     Term potentialScale = scale(model, "potential", initial.dimension());
     Term currentScale = scale(model, "current", initial.dimension());
     List<Assignment> begin = begin(initial.dimension(), state);
-    block.at(KEY, model, "reset");
+    block.at(KEY + ".reset", model.getOrDefault("reset", ConfigValueFactory.fromIterable(List.of()).withOrigin(model.origin())));
     List<Assignment> reset = lines(KEY + ".reset", false);
     List<Assignment> step = step(model, currentScale);
     used.addAll(parameters.used());
@@ -112,9 +118,20 @@ final class EquationReader implements Expression.Scope {
     }
     Formula scale = potentialScale.formula();
     CellEquations equations = new CellEquations(
-        state.size(), variables, initial.formula().with(DIVIDE, scale), scaled(begin, scale), scaled(step, scale),
+        states(step.getLast().value()), variables, initial.formula().with(DIVIDE, scale), scaled(begin, scale), scaled(step, scale),
         scaled(reset, scale));
     return new EquationCellConfig(lif, equations, parameters.varying(), withUnit(potentialScale), withUnit(currentScale));
+  }
+
+  /** A model that uses {@code dt} may integrate any variable by its own lines. */
+  private List<CellEquations.State> states(Formula threshold) {
+    BitSet compared = dependencies.readBy(threshold);
+    return states.entrySet().stream()
+        .map(
+            state -> new CellEquations.State(
+                state.getValue().index(), state.getKey(), derivatives.contains(state.getKey()) || used.contains("dt"),
+                compared.get(state.getValue().index())))
+        .sorted(Comparator.comparingInt(CellEquations.State::variable)).toList();
   }
 
   private static CellConfig.Scale withUnit(Term scale) {
@@ -200,6 +217,7 @@ final class EquationReader implements Expression.Scope {
   private List<Assignment> lines(String key, boolean isStep) throws ValueException {
     ConfigValue whole = evaluator.provenance().value(key);
     List<ConfigValue> lines = block.lines();
+    dependencies = new StepDependencies();
     List<Assignment> assignments = new ArrayList<>();
     Map<String, Assignment> eulerSteps = new LinkedHashMap<>();
     Map<String, ConfigValue> intermediates = new LinkedHashMap<>();
@@ -217,12 +235,14 @@ final class EquationReader implements Expression.Scope {
         throw new ValueException("'" + name + "' is no state variable, so it cannot change" + SimilarNames.hint(name, states.keySet()));
       } else if (!equation.derivative()) {
         require(name, Objects.requireNonNull(names.get(name)).dimension(), equation.value());
-        assignments.add(new Assignment(state.index(), isStep && state.equals(POTENTIAL) ? unlessRefractory(value) : value));
+        assignments.add(new Assignment(state.index(), isStep && state.equals(POTENTIAL) ? unlessHeld(value) : value));
+        dependencies.assign(state.index(), value);
       } else if (isStep && !eulerSteps.containsKey(name)) {
         require("d" + name + "/dt", Objects.requireNonNull(names.get(name)).dimension().over(Dimension.TIME), equation.value());
         Formula change = stored(value, assignments).with(MULTIPLY, new Formula.Constant(evaluator.number("dt")));
         eulerSteps.put(
-            name, new Assignment(state.index(), state.with(ADD, state.equals(POTENTIAL) ? change.with(MULTIPLY, NOT_REFRACTORY) : change)));
+            name, new Assignment(state.index(), state.with(ADD, state.equals(POTENTIAL) ? change.with(MULTIPLY, NOT_HELD) : change)));
+        derivatives.add(name);
       } else {
         throw new ValueException("a variable can have one derivative, and only in the step");
       }
@@ -253,12 +273,13 @@ final class EquationReader implements Expression.Scope {
       return value;
     }
     assignments.add(new Assignment(variables, value));
+    dependencies.assign(variables, value);
     return new Formula.Variable(variables++);
   }
 
-  private static Formula unlessRefractory(Formula potential) {
-    Formula held = POTENTIAL.with(MULTIPLY, Formula.Constant.ONE.with(SUBTRACT, NOT_REFRACTORY));
-    return potential.with(MULTIPLY, NOT_REFRACTORY).with(ADD, held);
+  private static Formula unlessHeld(Formula potential) {
+    Formula held = POTENTIAL.with(MULTIPLY, Formula.Constant.ONE.with(SUBTRACT, NOT_HELD));
+    return potential.with(MULTIPLY, NOT_HELD).with(ADD, held);
   }
 
   /** Converts the potential to the unit of the equations, and back afterwards. */

@@ -5,7 +5,7 @@ import java.util.Set;
 /** Says which releases have made networks by the method of today. */
 public final class EarlierMethods {
   /** The earlier releases whose initialisations, fits and scores are those of this one. A change of the method empties this set. */
-  private static final Set<String> AS_TODAY = Set.of("0.9.0");
+  private static final Set<String> AS_TODAY = Set.of();
 
   private EarlierMethods() {}
 

@@ -1,6 +1,7 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.engine.simulation;
 
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.FloatCells;
 import io.entrain.config.NoiseModel;
 import io.entrain.config.NumericsConfig;
@@ -63,6 +64,7 @@ class FloatPartition implements Partition, RangeView {
     blocks = NeuronBlock.of(range);
     boolean noisy = model.constants().hasNoise(NoiseModel.CURRENT);
     currents = new FloatSynapticCurrents(model.constants().synapses(), range, noisy, model.learning().noiseInError());
+    new CellCheck(model.constants()).requireStable(range);
     cells = FloatCells.of(model.constants(), range);
     external = new FloatExternalInput(time, currents);
     noise = model.constants().noise().map(white -> new FloatNoise(white, range)).orElse(null);

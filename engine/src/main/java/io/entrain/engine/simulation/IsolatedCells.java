@@ -35,7 +35,7 @@ final class IsolatedCells {
     size = neurons.length;
     this.noise = noise;
     NeuronRange range = new NeuronRange(0, size);
-    cells = FloatCells.of(constants, range);
+    cells = FloatCells.of(constants, range, i -> neurons[i]);
     SynapseConstants own = constants.synapses();
     currents = new FloatSynapticCurrents(
         new SynapseConstants(own.dtMs(), 1, noise.synapticMs(), noise.synapticMs(), own.tauPlasMs(), own.externalInput()), range,

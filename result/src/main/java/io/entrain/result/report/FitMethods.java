@@ -100,8 +100,10 @@ final class FitMethods {
     String model = parameter("cell_model");
     String cell = switch (model) {
       case "lif" -> "leaky integrate-and-fire neurons";
-      case EquationCellConfig.NAME -> "integrate-and-fire neurons (%s; threshold: %s; reset: %s)"
-          .formatted(parameter("cell_model.step"), parameter("cell_model.threshold"), parameter("cell_model.reset"));
+      case EquationCellConfig.NAME -> parameter("cell_model.reset").isEmpty()
+          ? "neurons without a reset (%s; threshold: %s)".formatted(parameter("cell_model.step"), parameter("cell_model.threshold"))
+          : "integrate-and-fire neurons (%s; threshold: %s; reset: %s)"
+              .formatted(parameter("cell_model.step"), parameter("cell_model.threshold"), parameter("cell_model.reset"));
       default -> model + " neurons";
     };
     return List.of(

@@ -1,6 +1,7 @@
 package io.entrain.training.initialisation;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.cell.WhiteNoise;
 import io.entrain.config.ConfigException;
@@ -74,6 +75,7 @@ public final class ExperimentInitializer {
    * @param otherFiles comes last, and writes files that become valid together with the initialisation
    */
   public InitReport run(InitOptions options, Consumer<ExperimentFiles> otherFiles) {
+    new CellCheck(ConstantsFactory.of(config, directory.plugins())).requireAccurate(config.time().steps());
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     Lazy<StaticNetwork.Activity> untrained = new Lazy<>(

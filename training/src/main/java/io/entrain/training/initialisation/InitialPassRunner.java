@@ -1,5 +1,6 @@
 package io.entrain.training.initialisation;
 
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.parallel.ProgressListener;
@@ -60,6 +61,7 @@ public final class InitialPassRunner {
     ExperimentConfig config = directory.loaded().experiment();
     NetworkCut cut = new NetworkCut(ranges, backend.partitions(threads));
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
+    new CellCheck(constants).requireAccurate(config.time().steps());
     @Nullable SynapseTable staticSynapses =
         new ExperimentGenerator(config, cut.neurons(), directory.plugins(), ProgressListener.NONE).staticSynapses();
     NetworkModel model = InitialPass.model(config, constants, staticSynapses, cut.neurons());

@@ -1,0 +1,123 @@
+// Template: the double-precision twin is generated from this file.
+package io.entrain.cell;
+
+import static io.entrain.config.CellEquations.INPUT;
+import static io.entrain.config.CellEquations.POTENTIAL;
+
+import io.entrain.cell.FloatEquationKernel.Instruction;
+import io.entrain.config.CellEquations.State;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import java.util.Arrays;
+import java.util.List;
+
+/** Refuses cells that are written as equations if their state diverges during a trial, or if their steps become unstable. */
+final class FloatEquationCheck {
+  private static final int BEGIN = FloatNeuronArrays.BEGIN;
+
+  /** The relative change of a variable from which its slope is computed. It is far above the rounding errors. */
+  private static final float SHIFT = 1f / 256;
+
+  /** Below a slope of -1, each step overshoots by more than the one before. */
+  private static final float MIN_SLOPE = -1.01f;
+
+  private final FloatEquationState state;
+  private final float[][] computed;
+  private final State[] states;
+  private final State[] integrated;
+  private final CellFaults faults;
+
+  /** Zeros, except while {@link #requireBounded} runs. */
+  private final float[] excess;
+
+  private final float[] next;
+  private final float[] shift;
+  private final float[] slopes;
+
+  FloatEquationCheck(FloatEquationState state, List<State> states, CellFaults faults) {
+    this.state = state;
+    this.faults = faults;
+    computed = state.kernel.variables;
+    this.states = states.toArray(State[]::new);
+    integrated = states.stream().filter(State::integrated).toArray(State[]::new);
+    excess = new float[computed[POTENTIAL].length];
+    next = excess.clone();
+    shift = excess.clone();
+    slopes = excess.clone();
+  }
+
+  /**
+   * Checks the chunk in the kernel after a step, before it is stored. Neurons that fire are checked only after their reset, because the
+   * upswing of a spike can reach infinity.
+   *
+   * @param fired has those of this chunk from index {@code firstFired} to before {@code endFired}
+   */
+  void requireBounded(int from, int size, int step, int[] fired, int firstFired, int endFired) {
+    for (State each : states) {
+      addExcess(computed[each.variable()], (float) (each.variable() == POTENTIAL ? CellFaults.MAX_POTENTIAL : CellFaults.MAX_VALUE), size);
+    }
+    for (int i = FloatEquationKernel.nextNonZero(excess, 0, size); i < size; i = FloatEquationKernel.nextNonZero(excess, i + 1, size)) {
+      boolean number = !Float.isNaN(excess[i]);
+      excess[i] = 0;
+      if (!number || Arrays.binarySearch(fired, firstFired, endFired, from + i) < 0) {
+        requireBounded(i, from + i, step);
+        faults.checkPotential(from + i, step, state.stored[POTENTIAL][BEGIN + from + i], computed[POTENTIAL][i], computed[INPUT][i]);
+      }
+    }
+  }
+
+  private void addExcess(float[] values, float limit, int size) {
+    float[] largest = excess;
+    for (int i = 0; i < size; i++) {
+      largest[i] = Math.max(largest[i], Math.abs(values[i]) - limit);
+    }
+  }
+
+  /** Checks the limit of all variables, for the neuron that has this index in the kernel. */
+  void requireBounded(int index, int neuron, int step) {
+    for (State each : states) {
+      faults.checkVariable(neuron, step, each.name(), computed[each.variable()][index], computed[INPUT][index]);
+    }
+  }
+
+  /**
+   * Measures how the next step answers a small change of one variable, whose time constant can depend on the state. A change in both
+   * directions must overshoot, so that a jump of the equations does not count. Overwrites the kernel, but not the stored state.
+   *
+   * @param turn chooses the variable
+   */
+  void requireStable(Instruction[] program, int from, int size, int step, int turn) {
+    if (integrated.length == 0) {
+      return;
+    }
+    State chosen = integrated[turn % integrated.length];
+    state.load(from, size);
+    FloatEquationKernel.run(program, size);
+    System.arraycopy(computed[chosen.variable()], 0, next, 0, size);
+    Arrays.fill(slopes, 0, size, Float.NEGATIVE_INFINITY);
+    for (int sign = 1; sign >= -1; sign -= 2) {
+      raiseSlopes(program, chosen.variable(), sign * SHIFT, from, size);
+      int unstable = 0;
+      while (unstable < size && !(slopes[unstable] < MIN_SLOPE)) {
+        unstable++;
+      }
+      if (unstable == size) {
+        return;
+      } else if (sign < 0) {
+        throw faults.tooFast(from + unstable, step, chosen.name(), slopes[unstable]);
+      }
+    }
+  }
+
+  private void raiseSlopes(Instruction[] program, int variable, float relativeShift, int from, int size) {
+    float[] values = computed[variable];
+    state.load(from, size);
+    for (int i = 0; i < size; i++) {
+      shift[i] = relativeShift * Math.max(Math.abs(values[i]), Math.abs(next[i]));
+      values[i] += shift[i];
+    }
+    FloatEquationKernel.run(program, size);
+    for (int i = 0; i < size; i++) {
+      slopes[i] = Math.max(slopes[i], (values[i] - next[i]) / shift[i]);
+    }
+  }
+}
