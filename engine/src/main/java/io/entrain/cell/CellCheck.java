@@ -78,7 +78,8 @@ public final class CellCheck {
       double potential = glif.reset().offset()[neuron] + glif.reset().factor()[neuron] * threshold;
       double raised = threshold + (glif.spikeAdaptation().isPresent() ? glif.spikeAdaptation().get().jump()[neuron] : 0);
       if (potential >= raised) {
-        String rule = glif.spikeAdaptation().isPresent() ? "E_l + f_v*thresh - delta_v = %s: must be below thresh + delta_thresh_s = %s"
+        String rule = glif.spikeAdaptation().isPresent()
+            ? "E_l + f_v*thresh - delta_v = %s: must be below thresh + delta_thresh_s = %s"
             : "vre = %s: must be below thresh = %s";
         throw new ConfigException(
             "cell_model: neuron %d is reset to ".formatted(neuron + 1)

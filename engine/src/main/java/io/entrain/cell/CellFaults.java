@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.function.IntUnaryOperator;
 
-/** Decides whether the state of a cell has diverged, for all cell models, and words the refusals. Neurons count from the first of a range. */
+/** Decides whether the state of a cell has diverged, for all models, and words the refusals. Neurons count from the first of a range. */
 final class CellFaults {
   /** A potential diverges if it still grows beyond so many times its threshold, its initial values and its input. */
   static final double MAX_POTENTIAL = 1e4;

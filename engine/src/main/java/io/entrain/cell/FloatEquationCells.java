@@ -108,8 +108,7 @@ final class FloatEquationCells implements FloatCells {
         state.flush(from, size);
         check.requireStable(stepProgram, from, size, step, step / INSPECTION_STEPS);
       }
-      state.load(from, size);
-      FloatEquationKernel.run(stepProgram, size);
+      check.step(stepProgram, from, size);
       int first = next;
       next = listFired(from, size, step, fired, next);
       check.requireBounded(from, size, step, fired, first, next);

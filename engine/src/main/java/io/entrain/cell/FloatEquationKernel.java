@@ -112,6 +112,24 @@ final class FloatEquationKernel {
     return skipped < 0 ? count : from + skipped;
   }
 
+  /** Makes the mark NaN where a value is NaN, or beyond the limit, so that its product overflows. Comparisons would not be vectorised. */
+  static void markBeyond(float limit, float[] values, float[] marks, int count) {
+    float factor = Float.MAX_VALUE / limit;
+    for (int i = 0; i < count; i++) {
+      marks[i] += values[i] * factor * 0;
+    }
+  }
+
+  /** Raises each peak to the magnitude of its value, up to 1, and sets the value to zero if it is so many times smaller than the peak. */
+  static void flush(float ratio, float[] values, float[] peaks, int from, int to) {
+    for (int i = from; i < to; i++) {
+      peaks[i] = Math.min(1, Math.max(peaks[i], Math.abs(values[i])));
+    }
+    for (int i = from; i < to; i++) {
+      values[i] *= Math.max(0, Math.signum(Math.abs(values[i]) * ratio - peaks[i]));
+    }
+  }
+
   private static void add(float[] left, float[] right, float[] result, int count) {
     for (int i = 0; i < count; i++) {
       result[i] = left[i] + right[i];

@@ -38,7 +38,7 @@ final class FloatEquationState {
     Arrays.setAll(stored, index -> index < first ? arrays.zeros() : arrays.of(neuron -> model.parameters()[index - first][neuron]));
     read = IntStream.range(0, stored.length).filter(variable -> variable != ABOVE_THRESHOLD).toArray();
     changed = equations.states().stream().mapToInt(CellEquations.State::variable).toArray();
-    peaks = new float[changed.length][range.size()];
+    peaks = new float[changed.length][stored[0].length];
   }
 
   /** Forgets the peaks of the last trial. Subnormal numbers are negligible from the start. */
@@ -83,14 +83,7 @@ final class FloatEquationState {
    */
   void flush(int from, int size) {
     for (int state = 0; state < changed.length; state++) {
-      float[] values = stored[changed[state]];
-      float[] peak = peaks[state];
-      for (int i = from; i < from + size; i++) {
-        peak[i] = Math.min(1, Math.max(peak[i], Math.abs(values[BEGIN + i])));
-      }
-      for (int i = from; i < from + size; i++) {
-        values[BEGIN + i] *= Math.max(0, Math.signum(Math.abs(values[BEGIN + i]) * NEGLIGIBLE_RATIO - peak[i]));
-      }
+      FloatEquationKernel.flush(NEGLIGIBLE_RATIO, stored[changed[state]], peaks[state], BEGIN + from, BEGIN + from + size);
     }
   }
 }

@@ -76,7 +76,7 @@ final class LinearisedEquations {
     }
   }
 
-  /** The Jacobian of the variables whose steps are linear: large changes of each variable predict a change of all in the other direction. */
+  /** The Jacobian of the variables whose steps are linear: large changes of each one predict an opposite change of all. */
   private DMatrixRMaj linearPart() {
     int size = integrated.size();
     double[] next = run(equations.step(), start.clone());

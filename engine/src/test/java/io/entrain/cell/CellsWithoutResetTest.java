@@ -1,6 +1,7 @@
 package io.entrain.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.cell.SingleCell.Trace;
 import java.util.Arrays;
@@ -36,6 +37,17 @@ class CellsWithoutResetTest {
       assertThat(trace.spikes()).hasSize(14).isEqualTo(trace.crossings(0));
       assertThat(10 * Arrays.stream(trace.potentials(), 5000, 10_000).max().orElseThrow()).isBetween(29.0, 33.0);
     }
+  }
+
+  /** The opening rates of m and n are 0/0 at these potentials. */
+  @ParameterizedTest
+  @ValueSource(doubles = {-40, -55})
+  void shouldTakeTheLimitAtARemovableSingularity(double potential) {
+    SingleCell at = SingleCell.of(SingleCell.equations(HODGKIN_HUXLEY + "state.v = " + potential, 0.02), 0.02, 1);
+    SingleCell beside = SingleCell.of(SingleCell.equations(HODGKIN_HUXLEY + "state.v = " + (potential + 1e-6), 0.02), 0.02, 1);
+    double[] expected = beside.inDoublePrecision(20, _ -> 1).potentials();
+    assertThat(at.inSinglePrecision(20, _ -> 1).potentials()).containsExactly(expected, within(0.01));
+    assertThat(at.inDoublePrecision(20, _ -> 1).potentials()).containsExactly(expected, within(0.01));
   }
 
   @Test

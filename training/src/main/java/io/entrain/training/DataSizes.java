@@ -64,7 +64,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
   }
 
-  /** What a neuron needs for the state of its equations, with its peaks, and for their parameters, which the model also keeps as doubles. */
+  /** What a neuron needs for the state of its equations, its peaks, and for their parameters, which the model also keeps as doubles. */
   private static long ofEquations(ExperimentConfig config, long real) {
     return config.dynamics().cell() instanceof EquationCellConfig cell
         ? real * (2L * cell.equations().states().size() - 1) + (real + Double.BYTES) * cell.parameters().size()
