@@ -131,6 +131,7 @@ class ClusterPageIT {
     Path ben = folder.resolve("ben");
     CommandRun.succeed("access", "anna", "--token", token, "--save", anna);
     CommandRun.succeed("access", "ben", "--all", "--token", token, "--save", ben);
+    CommandRun.succeed("share", "data", "anna", "--address", address, "--token", token);
     CommandRun.succeed("submit", "data", "-n", MANY, "--address", address, "--token", anna);
     try (Browser page = open(address, "submitted by anna")) {
       CommandRun.succeed("cancel", "--address", address, "--token", ben);
@@ -396,6 +397,8 @@ class ClusterPageIT {
     run("submit", "data", "-n", MANY);
     try (Browser page = browser().open(address + "/#" + Files.readString(reader).strip(), "Logged in as reader")) {
       page.click("data");
+      page.awaitText("data belongs to the holder of the cluster's token");
+      CommandRun.succeed("share", "data", "reader", "--address", address, "--token", token);
       page.await("data.curve.loops > 1");
       CommandRun.succeed("access", "reader", "--remove", "--token", token);
       page.awaitText("its token was removed");

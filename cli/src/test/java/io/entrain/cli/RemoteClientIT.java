@@ -189,14 +189,19 @@ class RemoteClientIT {
   }
 
   @Test
-  void shouldLetEverybodyUseADirectoryWithoutOwnerButNotOneOfTheClustersToken() throws IOException {
+  void shouldKeepADirectoryWithoutOwnerOrOfTheClustersTokenPrivateUntilItIsShared() throws IOException {
     TinyNetwork.in(node.root().resolve("placed"), "");
+    assertThat(as("ben", ExitCode.NOT_AUTHORISED, "submit", "placed", "-n", 1, "--init").err()).contains("'entrain share'");
+    as("token", ExitCode.OK, "share", "placed", "ben");
     as("ben", ExitCode.OK, "submit", "placed", "-n", 1, "--init", "--wait");
     as("token", ExitCode.FAILED, "remove", "placed");
     as("token", ExitCode.OK, "submit", initialised("official"), "-n", 1, "--wait");
     as("ben", ExitCode.BAD_INPUT, "submit", "official");
     assertThat(as("ben", ExitCode.NOT_AUTHORISED, "submit", "@/official").err()).contains("the holder of the cluster's token");
     as("ben", ExitCode.NOT_AUTHORISED, "fetch", "@/official", "--to", laptop.resolve("copy"));
+    as("reader", ExitCode.NOT_AUTHORISED, "fetch", "placed", "--to", laptop.resolve("copy"));
+    as("token", ExitCode.OK, "share", "placed", "reader");
+    assertThat(as("token", ExitCode.OK, "directories").out()).containsPattern("\nplaced .* ben, reader");
     as("reader", ExitCode.OK, "fetch", "placed", "--to", laptop.resolve("copy"));
   }
 

@@ -73,7 +73,8 @@ public final class DirectoryCommands {
   @Command(
       name = "share",
       description = {"Let another person fetch one of your directories, and submit runs in it.",
-        "That person names it @YOU/DIR. A token of 'access --read' can only fetch it."},
+        "That person names it @YOU/DIR. A token of 'access --read' can only fetch it.",
+        "The token of the cluster also shares folders that were copied into the root."},
       exitCodeList = "1:there is no such directory",
       footer = "  entrain share my-data ben")
   public static final class ShareDirectory extends ClientCommand {

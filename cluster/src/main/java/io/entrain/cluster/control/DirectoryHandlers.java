@@ -59,7 +59,7 @@ final class DirectoryHandlers {
     String name = ApiJson.read(json, Removal.class).directory;
     return context.withFiles(() -> {
       String directory = owners.resolve(name, caller);
-      owners.requireOwn(directory, caller);
+      owners.requireRemovable(directory, caller);
       return directory;
     }).thenCompose(
         directory -> context.scheduler()

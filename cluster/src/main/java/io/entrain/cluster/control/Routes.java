@@ -70,7 +70,7 @@ final class Routes {
       case GET_RESULTS -> page.results(request, id);
       case GET_OUTCOME -> transfers.outcome(request, id);
       case PAUSE_RUN -> runs.operate(request, id, OperationKind.PAUSE);
-      case RESUME_RUN -> runs.operate(request, id, OperationKind.RESUME);
+      case RESUME_RUN -> runs.resume(request, id);
       case CHECKPOINT_RUN -> runs.operate(request, id, OperationKind.CHECKPOINT);
       case STOP_RUN -> runs.operate(request, id, OperationKind.STOP);
       case CANCEL_RUN -> runs.operate(request, id, OperationKind.CANCEL);

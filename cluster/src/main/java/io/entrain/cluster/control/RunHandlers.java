@@ -144,6 +144,13 @@ final class RunHandlers {
         .thenApply(reply -> withLocation(202, "operations/" + reply.operation().id(), reply.operation()));
   }
 
+  /** A run that goes on writes into its directory, so its owner must still be admitted there. */
+  CompletionStage<HttpResponse> resume(ApiRequest request, String run) {
+    return request.caller().level() == Level.COMMAND
+        ? operate(request, run, OperationKind.RESUME)
+        : context.read(run, request.caller(), RunView::id).thenCompose(_ -> operate(request, run, OperationKind.RESUME));
+  }
+
   CompletionStage<HttpResponse> operation(String id) {
     return scheduler.ask(ControlProtocol.OperationIs.class, replyTo -> new ControlProtocol.GetOperation(id, replyTo))
         .thenApply(reply -> ApiJson.response(200, reply.operation()));

@@ -234,7 +234,7 @@ final class RunQueue {
     RunRequest request = new RunRequest(
         new SubmitKey(submit.key()), relative(submit.directory()), null, submit.settings(), submit.nodes(), submit.requester().name());
     if (submit.settings().job() != null) {
-      new DirectoryOwners(roots).createForJob(request.directory(), request.owner());
+      new DirectoryOwners(roots).createForJob(request.directory());
     }
     return registry.submit(request, submit.priority(), Instant.now());
   }

@@ -45,7 +45,7 @@ public final class AccessList {
 
   /** What somebody may do. */
   public enum Level {
-    /** See the queue and the nodes, and read the directories that are shared with this person or have no owner. */
+    /** See the queue and the nodes, and read the directories that are shared with this person. */
     READ,
     /** Also send directories, submit runs, and change these runs. */
     OWN,

@@ -30,7 +30,7 @@ public record DirectoryOwners(ConfinedRoots roots) {
   private static final String IN_ROOT = PERSONAL + "/";
 
   /**
-   * A directory that was sent, or that a job has created.
+   * A directory that was sent, that a job has created, or that is shared.
    *
    * @param name as the caller names it
    * @param owner a person; empty: the cluster's token; null: nobody
@@ -94,13 +94,16 @@ public record DirectoryOwners(ConfinedRoots roots) {
   /**
    * Checks what {@link #admits} does.
    *
-   * @throws TransferException if the files belong to somebody who has not shared them
+   * @throws TransferException if the files belong neither to the caller, nor are shared with them
    */
   public void requireAdmitted(String name, Caller caller) {
     closed(name, caller).ifPresent(files -> {
+      String advice = Files.isDirectory(files.top()) || files.owner().isPresent()
+          ? "who can let %s use it with 'entrain share'"
+          : "as does all that lies in the root itself; %s can use only folders that are shared";
       throw new TransferException(
           TransferException.Reason.FORBIDDEN,
-          "%s belongs to %s, who can let %s use it with 'entrain share'".formatted(
+          ("%s belongs to %s, " + advice).formatted(
               SafeText.printable(nameOf(PortablePaths.text(root().relativize(files.top())), caller)),
               SafeText.printable(files.owner().filter(owner -> !owner.isEmpty()).orElse("the holder of the cluster's token")),
               caller.name()));
@@ -130,17 +133,12 @@ public record DirectoryOwners(ConfinedRoots roots) {
     }
   }
 
-  /**
-   * Creates the directory of a job as a private one, if it is new and gets an owner.
-   *
-   * @param submitter a person; empty: the cluster's token, which becomes the owner of a directory outside of the folders of people
-   */
-  public void createForJob(String directory, String submitter) {
+  /** Creates the directory of a job as a private one, if it is new. Outside of the folders of people, the cluster's token owns it. */
+  public void createForJob(String directory) {
     Path top = top(directory);
-    boolean personal = owner(top).isPresent();
-    if (!Files.exists(top) && (personal || submitter.isEmpty())) {
+    if (!Files.exists(top)) {
       PrivateFile.createFolders(top);
-      if (!personal) {
+      if (owner(top).isEmpty()) {
         markForCluster(top);
       }
     }
@@ -151,16 +149,25 @@ public record DirectoryOwners(ConfinedRoots roots) {
   }
 
   /**
-   * Checks that a caller may remove or share a directory, and returns its path.
+   * Checks that a caller may remove a directory.
    *
    * @throws TransferException if it is not one that was sent or created, or belongs to somebody else
    */
-  public Path requireOwn(String directory, Caller caller) {
-    Path top = top(directory);
-    if (!top.equals(roots.resolve(directory)) || !tops().contains(top)) {
+  public void requireRemovable(String directory, Caller caller) {
+    if (!wasSentOrCreated(requireOwn(directory, caller))) {
       throw new TransferException(
           TransferException.Reason.NOT_FOUND,
-          SafeText.quoted(nameOf(directory, caller)) + ": is not one of those that 'entrain directories' lists");
+          SafeText.quoted(nameOf(directory, caller)) + ": was neither sent nor created by a job, so it can be deleted only in the root");
+    }
+  }
+
+  /** Returns the path of a directory, if the caller owns it, and if it is no part of another one. */
+  private Path requireOwn(String directory, Caller caller) {
+    Path top = top(directory);
+    if (!top.equals(roots.resolve(directory)) || tops().noneMatch(top::equals)) {
+      throw new TransferException(
+          TransferException.Reason.NOT_FOUND,
+          SafeText.quoted(nameOf(directory, caller)) + ": is not one of those that 'entrain directories' lists, nor a folder of the root");
     }
     if (caller.level() != Level.COMMAND && !owner(top).equals(Optional.of(caller.name()))) {
       throw new TransferException(TransferException.Reason.FORBIDDEN, nameOf(directory, caller) + ": does not belong to " + caller.name());
@@ -168,7 +175,7 @@ public record DirectoryOwners(ConfinedRoots roots) {
     return top;
   }
 
-  /** Lets a person use a directory of the caller, or no longer. */
+  /** Lets a person use a directory of the caller, or no longer. Tokens that control all runs also share those without an owner. */
   public Listed share(String directory, Caller caller, String person, boolean allowed) {
     Path top = requireOwn(directory, caller);
     AccessList.requireName(person);
@@ -182,17 +189,25 @@ public record DirectoryOwners(ConfinedRoots roots) {
     return describe(top, caller);
   }
 
-  /** The directories that a caller owns, or those of everybody. Directories that were put into the root in another way are not listed. */
+  /** The directories that a caller owns, or those of everybody. One that was copied into the root is listed only while it is shared. */
   public List<Listed> list(Caller caller, boolean all) {
-    return tops().stream().filter(top -> all || owner(top).orElse("").equals(caller.name())).map(top -> describe(top, caller)).toList();
+    return tops().filter(top -> wasSentOrCreated(top) || !sharedWith(top).isEmpty())
+        .filter(top -> all || owner(top).orElse("").equals(caller.name())).map(top -> describe(top, caller)).toList();
   }
 
-  private List<Path> tops() {
-    return folders(root()).flatMap(
-        folder -> String.valueOf(folder.getFileName()).startsWith(PERSONAL)
-            ? folders(folder)
-            : Stream.of(folder).filter(top -> Uploads.wasSent(top) || owner(top).isPresent()))
-        .toList();
+  private Stream<Path> tops() {
+    return folders(root())
+        .flatMap(folder -> String.valueOf(folder.getFileName()).startsWith(PERSONAL) ? folders(folder) : Stream.of(folder));
+  }
+
+  private boolean wasSentOrCreated(Path top) {
+    return Uploads.wasSent(top) || owner(top).isPresent();
+  }
+
+  /** The root can have folders that the nodes may not read, such as {@code lost+found}. */
+  private List<String> sharedWith(Path top) {
+    Path shares = new Ownership(root(), top).shares();
+    return Files.isDirectory(shares) ? Directories.names(shares).stream().filter(FileTree::isName).toList() : List.of();
   }
 
   private static Stream<Path> folders(Path parent) {
@@ -202,7 +217,6 @@ public record DirectoryOwners(ConfinedRoots roots) {
 
   private Listed describe(Path top, Caller caller) {
     return new Listed(
-        nameOf(PortablePaths.text(root().relativize(top)), caller), owner(top).orElse(null), FileTree.of(top).bytes(),
-        Directories.names(new Ownership(root(), top).shares()).stream().filter(FileTree::isName).sorted().toList());
+        nameOf(PortablePaths.text(root().relativize(top)), caller), owner(top).orElse(null), FileTree.of(top).bytes(), sharedWith(top));
   }
 }

@@ -75,6 +75,8 @@ class ApiAccessTest {
         case ControlProtocol.GetEvents get when get.waitMs() > 0 -> waiting.add(get);
         case ControlProtocol.GetEvents get -> get.replyTo().tell(events(get.run()));
         case ControlProtocol.GetRun get -> get.replyTo().tell(new ControlProtocol.Run(run(get.run())));
+        case ControlProtocol.Operate operate ->
+            operate.replyTo().tell(new ControlProtocol.Refused(ControlProtocol.Reason.CONFLICT, "ended"));
         default -> request.replyTo().tell(new ControlProtocol.Submitted(run("ben"), true));
       }
       return Behaviors.same();
@@ -105,7 +107,8 @@ class ApiAccessTest {
 
   private static RunView run(String person) {
     return new RunView(
-        person, "key", "@" + person + "/study", RunState.FAILED, 0, new RunOptions(TrainOptions.ofLoops(1), 0),
+        person, "key", person.equals("nobody") ? "copied" : "@" + person + "/study", RunState.FAILED, 0,
+        new RunOptions(TrainOptions.ofLoops(1), 0),
         new RunView.Progress(0, 1, 0, 0, "a secret of " + person, null, null), new RunTimes(NOON, NOON, NOON, NOON),
         new RunView.Sharing(0, "", "", ""), JobProgress.NONE);
   }
@@ -164,6 +167,52 @@ class ApiAccessTest {
     for (String person : List.of("anna", "reader", "chief")) {
       assertThat(paths).allSatisfy(path -> assertThat(status(person, path)).isEqualTo(200));
     }
+  }
+
+  private int shareCopied(String caller, String person, boolean revoke) {
+    return post(caller, "directories/share", "{\"directory\": \"copied\", \"person\": \"%s\", \"revoke\": %b}".formatted(person, revoke));
+  }
+
+  @Test
+  void shouldGiveTheDataOfADirectoryWithoutAnOwnerOnlyToItsSharesAndTokensForAll() throws IOException {
+    Path table = Files.writeString(Files.createDirectory(root.resolve("copied")).resolve("neurons.csv"), "id");
+    List<String> paths = List.of(
+        "runs/nobody/files", "runs/nobody/file?name=neurons.csv&size=2&modified=" + Files.getLastModifiedTime(table).toMillis(),
+        "runs/nobody/events", "runs/nobody/stream", "directory?name=copied", "directory?name=@/copied/neurons.csv");
+    for (String person : List.of("ben", "reader")) {
+      assertThat(Stream.concat(paths.stream(), Stream.of("runs/nobody/results", "runs/nobody/outcome")))
+          .allSatisfy(path -> assertThat(status(person, path)).isEqualTo(403));
+      assertThat(send(request(person, "runs/nobody")).join().body()).contains("failed").doesNotContain("secret");
+      assertThat(shareCopied(person, person, false)).isEqualTo(403);
+    }
+    assertThat(send(request("ben", "directories?all=1")).join().body()).doesNotContain("copied");
+    assertThat(shareCopied("chief", "reader", false)).isEqualTo(200);
+    for (String person : List.of("reader", "chief")) {
+      assertThat(paths).allSatisfy(path -> assertThat(status(person, path)).isEqualTo(200));
+    }
+    assertThat(status("ben", paths.getFirst())).isEqualTo(403);
+    assertThat(send(request("chief", "directories?all=1")).join().body()).contains("copied");
+    assertThat(post("chief", "directories/remove", "{\"directory\": \"copied\"}")).isEqualTo(404);
+    assertThat(shareCopied("chief", "reader", true)).isEqualTo(200);
+    assertThat(status("reader", paths.getFirst())).isEqualTo(403);
+  }
+
+  @Test
+  void shouldLetPeopleWorkInADirectoryWithoutAnOwnerOnlyIfItIsShared() throws IOException {
+    Files.writeString(Files.createDirectory(root.resolve("copied")).resolve("session.h5"), "spikes");
+    Files.writeString(root.resolve("loose.h5"), "spikes");
+    String training = "{\"directory\": \"%s\", \"settings\": {\"loops\": 1}}";
+    List<String> names = List.of("copied", "@/copied", root.resolve("copied").toString().replace('\\', '/'));
+    for (String name : names) {
+      assertThat(List.of(post("ben", "runs", training.formatted(name)), fitAsBen(name + "/session.h5"))).containsOnly(403);
+    }
+    assertThat(post("ben", "runs/nobody/resume", "")).isEqualTo(403);
+    shareCopied("chief", "ben", false);
+    for (String name : names) {
+      assertThat(List.of(post("ben", "runs", training.formatted(name)), fitAsBen(name + "/session.h5"))).containsOnly(201);
+    }
+    assertThat(post("ben", "runs/nobody/resume", "")).as("the answer of the scheduler").isEqualTo(409);
+    assertThat(List.of(fitAsBen("loose.h5"), post("ben", "runs", training.formatted("@/new")))).containsOnly(403);
   }
 
   @Test

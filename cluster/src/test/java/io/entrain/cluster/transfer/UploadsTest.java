@@ -159,8 +159,8 @@ class UploadsTest {
       node().offer(upload, directory, Instant.now());
     }
     DirectoryOwners owners = new DirectoryOwners(ConfinedRoots.of("root", List.of(root)));
-    owners.createForJob("@ben/fits/first", "ben");
-    owners.createForJob("fit", "");
+    owners.createForJob("@ben/fits/first");
+    owners.createForJob("fit");
     for (String folder : List.of("data", "@anna", "@anna/data", "@ben", "@ben/fits", "fit")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(folder)))).as(folder).isEqualTo("rwx------");
     }

@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * Whose files a directory in the root of a cluster holds. Those of a person lie in the folder {@code @NAME}, and those of the cluster's
- * token in the root itself, with a mark. All others have no owner. Does blocking I/O.
+ * token in the root itself, with a mark. All others have no owner, and are as private as those of the cluster's token. Does
+ * blocking I/O.
  *
  * @param top the directory that was sent or created; all that lies in it has the same owner
  */
@@ -36,6 +37,6 @@ public record Ownership(Path root, Path top) {
 
   /** Whether a person may use the files. The cluster's token, whose name is empty, may use all. */
   public boolean admits(String person) {
-    return person.isEmpty() || owner().map(person::equals).orElse(true) || Files.exists(shares().resolve(person));
+    return person.isEmpty() || owner().filter(person::equals).isPresent() || Files.exists(shares().resolve(person));
   }
 }

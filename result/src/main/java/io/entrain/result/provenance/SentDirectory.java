@@ -48,6 +48,6 @@ public record SentDirectory(Path top) {
   }
 
   private boolean mayUse(Ownership files) {
-    return files.owner().isEmpty() || Ownership.of(files.root(), top).owner().filter(files::admits).isPresent();
+    return files.top().equals(top) || Ownership.of(files.root(), top).owner().filter(files::admits).isPresent();
   }
 }

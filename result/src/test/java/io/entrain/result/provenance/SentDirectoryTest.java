@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SentDirectoryTest {
   @TempDir
@@ -38,18 +40,17 @@ class SentDirectoryTest {
     assertThat(recordingOf(sent, hidden)).isEqualTo(sent.resolve("secret.h5"));
     Path link = Files.createSymbolicLink(real.resolve("root/link.h5"), outside);
     assertThat(recordingOf(sent, link)).isEqualTo(sent.resolve("link.h5"));
-    Path inRoot = Files.createFile(real.resolve("root/shared.h5"));
-    assertThat(recordingOf(sent, inRoot)).isEqualTo(inRoot);
   }
 
-  @Test
-  void shouldLeadToTheFileOfAnotherPersonOnlyIfItIsShared() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"@ben/study", "copied"})
+  void shouldLeadToTheFileOfAnotherPersonOrOfNobodyOnlyIfItIsShared(String other) throws IOException {
     Path root = folder.toRealPath();
     Path sent = Files.createDirectories(root.resolve("@anna/net"));
     Files.createFile(sent.resolve(SentDirectory.MARK));
     Path own = Files.createFile(Files.createDirectories(root.resolve("@anna/files")).resolve("own.h5"));
     assertThat(recordingOf(sent, own)).isEqualTo(own);
-    Path foreign = Files.createFile(Files.createDirectories(root.resolve("@ben/study")).resolve("session.h5"));
+    Path foreign = Files.createFile(Files.createDirectories(root.resolve(other)).resolve("session.h5"));
     assertThat(recordingOf(sent, foreign)).isEqualTo(sent.resolve("session.h5"));
     Files.createFile(Files.createDirectory(Ownership.of(root, foreign).shares()).resolve("anna"));
     assertThat(recordingOf(sent, foreign)).isEqualTo(foreign);
