@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.cell.SingleCell.Trace;
 import java.util.Arrays;
-import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +23,9 @@ class CellsWithoutResetTest {
       """;
 
   /** Five pulses in 500 steps. */
-  private static final IntToDoubleFunction PULSES = step -> step % 100 < 50 ? 3 : 0;
+  private static double pulses(int step) {
+    return step % 100 < 50 ? 3 : 0;
+  }
 
   /** With 10 uA/cm^2, the squid axon fires at 68 Hz, and its later action potentials reach 30 mV. */
   @ParameterizedTest
@@ -54,14 +55,15 @@ class CellsWithoutResetTest {
   void shouldDropACrossingInTheRefractoryPeriod() {
     CellModel equations = SingleCell.equations("state.v = 0, step = \"v = I\", threshold = \"v > 1\"", 0.5);
     for (CellModel model : new CellModel[] {equations, SingleCell.plugin(() -> new SingleCell.JavaCell((_, input) -> input))}) {
-      assertThat(SingleCell.of(model, 0.5, 120).inSinglePrecision(460, PULSES).spikes()).containsExactly(1, 200, 400);
+      assertThat(SingleCell.of(model, 0.5, 120).inSinglePrecision(460, CellsWithoutResetTest::pulses).spikes())
+          .containsExactly(1, 200, 400);
     }
   }
 
   @Test
   void shouldFireOnceIfTheResetMissesTheVariableOfTheThreshold() {
     SingleCell cell = SingleCell.of("state.w = 0, step = \"dv/dt = I/(90 ms); dw/dt = (I - w)/(5 ms)\", threshold = \"w > 1\"");
-    assertThat(cell.inSinglePrecision(499, PULSES).spikes()).hasSize(5);
+    assertThat(cell.inSinglePrecision(499, CellsWithoutResetTest::pulses).spikes()).hasSize(5);
   }
 
   /** These resets leave the cell above its threshold, by an input of 30 thresholds. */
@@ -78,7 +80,7 @@ class CellsWithoutResetTest {
   @Test
   void shouldFireOnceForEachCrossingOfACellInJava() {
     SingleCell cell = SingleCell.of(SingleCell.plugin(() -> new SingleCell.JavaCell((v, input) -> v + 0.1 * (input - v))), 0.5, 4);
-    Trace trace = cell.inSinglePrecision(499, PULSES);
+    Trace trace = cell.inSinglePrecision(499, CellsWithoutResetTest::pulses);
     assertThat(trace.spikes()).hasSize(5).isEqualTo(trace.crossings(1));
     assertThat(Arrays.copyOf(trace.potentials(), 49)).isSorted().doesNotHaveDuplicates();
   }
