@@ -10,14 +10,15 @@ from pathlib import Path
 from typing import List
 
 _HERE = Path(__file__).resolve().parent
+_WINDOWS = os.name == "nt"
 
 
 def main() -> None:
     """Replaces this process by the engine, or on Windows waits for it."""
-    name = "entrain.cmd" if os.name == "nt" else "entrain"
+    name = "entrain.cmd" if _WINDOWS else "entrain"
     installed = _HERE / "entrain_client" / "engine" / "bin" / name
     command = [str(installed if installed.is_file() else _HERE.parent / name), *sys.argv[1:]]
-    if os.name == "nt":
+    if _WINDOWS:
         # Shells of Windows leave wildcards to the program.
         words = [each for word in command[1:] for each in (sorted(glob.glob(word)) if {"*", "?"} & set(word) else []) or [word]]
         signal.signal(signal.SIGINT, lambda *_: None)  # the engine receives Ctrl-C too, and ends when it has saved its work

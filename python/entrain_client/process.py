@@ -11,7 +11,7 @@ _JAVA_COMMAND = "ENTRAIN_JAVA_COMMAND"
 
 
 def command_line(launcher: str, subcommand: List[str]) -> Union[str, List[str]]:
-    """For ``Popen``. ``subcommand``: the name of the command or nothing, by which the launcher chooses the options of Java."""
+    """For ``Popen``. ``subcommand``: the name of the command or nothing. It is the first argument, and chooses the options of Java."""
     return _java_command(launcher, subcommand) if launcher.lower().endswith(".cmd") else [launcher, *subcommand]
 
 
@@ -28,4 +28,4 @@ def _java_command(launcher: str, subcommand: List[str]) -> str:
     if asked.returncode != 0 or found is None:
         raise OSError(asked.stderr.strip().removeprefix("entrain: ") or "cannot be run")
     print(asked.stderr, end="", file=sys.stderr)
-    return found.group(1)
+    return " ".join([found.group(1).rstrip(), *subcommand])

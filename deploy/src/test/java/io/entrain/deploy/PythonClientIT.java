@@ -85,6 +85,11 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldStartTheEngineAsOnWindows() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_windows.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   @Tag("slow")
   void shouldKeepAndReplaceTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_engine.py").toString())).endsWith("OK\n");
