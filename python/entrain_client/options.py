@@ -198,7 +198,6 @@ class SweepOptions(TypedDict, total=False):
 class TestOptions(TypedDict, total=False):
     restore: Union[int, str, None]
     seed: Optional[int]
-    independent: Optional[bool]
     signals: Union[Texts, Mapping[str, Any]]
     spikes: Optional[str]
     spikes_format: Optional[str]
@@ -222,7 +221,6 @@ SWITCHES = {
     "dry_run",
     "embed",
     "impute_conditions",
-    "independent",
     "keep_external_input",
     "keep_silence",
     "lower_targets",
@@ -323,7 +321,6 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "neurons": ("neurons", "string"),
         "restore": ("restore", "string"),
         "seed": ("seed", "integer"),
-        "independent": ("independent", "boolean"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
         "mean_rates": ("mean_rates", "boolean"),

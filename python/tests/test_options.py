@@ -51,7 +51,7 @@ CASES = {
     "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:], WITH_SIGNALS],
     "cross-validate": [Case(None, {**FITS[0].flags, "seeds": 1}), *FITS[1:]],
     "test": [
-        Case("trained", dict(ntrials=3, neurons="2:4", restore=2, seed=7, independent=True, format="svg"), dict(neurons=[1, 2, 3])),
+        Case("trained", dict(ntrials=3, neurons="2:4", restore=2, seed=7, format="svg"), dict(neurons=[1, 2, 3])),
         Case("trained", dict(spikes="all", spikes_format="npz", mean_rates=True, no_plot=True, record="3,1", record_every="2ms"), SAMPLES),
     ],
     "perturb": [

@@ -40,11 +40,6 @@ public final class TestOptions {
     return this;
   }
 
-  /** Simulates independent trials, which is the default. */
-  public TestOptions independent() {
-    return this;
-  }
-
   TestRequest request(Path directory) {
     TestRequest located = OptionGroup.copy(request);
     located.directory = directory;

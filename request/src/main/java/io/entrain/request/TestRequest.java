@@ -47,9 +47,6 @@ public final class TestRequest extends Submittable {
       description = "Simulate other trials, with this seed for their noise (default: the same trials in each test).")
   public @Nullable Long seed;
 
-  @Option(names = "--independent", description = "Simulate independent trials, which is the default.")
-  public boolean independent;
-
   @JsonIgnore
   @Option(names = "--signals", paramLabel = "NAME=FILE", description = SIGNALS_HELP)
   public List<String> signals = List.of();

@@ -13,7 +13,7 @@ public final class EarlierRuns {
 
   /**
    * Upgrades the record of a run. Before 0.2.0, three fields had other names, and the best score of a validated run had another
-   * definition, so it is forgotten.
+   * definition, so it is forgotten. Up to 0.9.0, a test had the option {@code independent}, which is always so now.
    */
   public static JsonFields record(JsonFields fields) {
     ObjectNode json = fields.node();
@@ -23,6 +23,9 @@ public final class EarlierRuns {
       if (json.path("validate_every").asInt() > 0) {
         json.putNull("best_correlation");
       }
+    }
+    if (json.get("job") instanceof ObjectNode job) {
+      job.remove("independent");
     }
     if (fields.has("revision")) {
       json.set("writes", json.get("revision"));

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.fail;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.cluster.run.ClaimLostException;
+import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.Recoveries;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
@@ -17,9 +19,11 @@ import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.RunTimes;
 import io.entrain.cluster.run.Samples;
 import io.entrain.cluster.run.SubmitKey;
+import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.LockOwner;
+import io.entrain.request.TestRequest;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
@@ -64,6 +68,18 @@ class RunRecordStoreTest {
 
     assertThat(load()).contains(record);
     assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void shouldOpenATestThatHasTheOptionIndependent() throws IOException {
+    RunOptions test = RunOptions.of(Job.of(TestRequest.of(directory, 7)));
+    Path file = directory.resolve("stored.json");
+    Files.writeString(file, new StoredRecord(1, 1, RunRecord.queued(RUN, new SubmitKey("a"), test, Samples.NOON)).render());
+    ObjectNode json = ChecksummedJson.read(file).orElseThrow().node();
+    ((ObjectNode) json.get("job")).put("independent", false);
+    Files.writeString(file, ChecksummedJson.render(json));
+
+    assertThat(StoredRecord.read(file).orElseThrow().record().options()).isEqualTo(test);
   }
 
   @Test
