@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Calls the only public constructor of a plugin. One that is deprecated does not count if there is another. */
+/** Calls the only public constructor of a plugin. */
 final class PluginConstructor {
   private final PluginConfig config;
   private final Class<?> type;
@@ -46,9 +46,6 @@ final class PluginConstructor {
       throw refuse("must be a top-level or static class");
     }
     List<Constructor<?>> constructors = List.of(type.getConstructors());
-    if (constructors.size() > 1) {
-      constructors = constructors.stream().filter(constructor -> !constructor.isAnnotationPresent(Deprecated.class)).toList();
-    }
     if (constructors.size() != 1) {
       throw refuse("must have exactly one public constructor, but has " + constructors.size());
     }

@@ -54,20 +54,6 @@ class PluginLoaderTest {
     }
   }
 
-  /** Has a second constructor for programs that were written for an earlier one. */
-  public record Renewed(TimeConfig time) implements Amplitude {
-    /** @deprecated for a test */
-    @Deprecated
-    public Renewed() {
-      this(TIME);
-    }
-
-    @Override
-    public double value() {
-      return time.dtMs();
-    }
-  }
-
   /** Throws in its constructor. */
   public static final class FailingConstructor implements Amplitude {
     public FailingConstructor(PluginConfig config) {
@@ -190,11 +176,6 @@ class PluginLoaderTest {
     assertRefused(
         () -> load(NotAPlugin.class),
         name(NotAPlugin.class) + ": must implement " + Amplitude.class.getName() + ", but " + NotAPlugin.class.getName() + " does not");
-  }
-
-  @Test
-  void shouldPreferTheConstructorThatIsNotDeprecated() {
-    assertThat(load(Renewed.class).value()).isEqualTo(TIME.dtMs());
   }
 
   @Test
