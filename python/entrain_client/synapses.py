@@ -69,9 +69,9 @@ class Synapses:
         return matrix
 
     def toarray(self) -> np.ndarray:
-        """The rows as a full matrix, with 0 where there is no synapse. For static synapses, this is the transpose of :meth:`to_matrix`."""
+        """A full matrix ``matrix[post, pre]``, as from :meth:`to_matrix` with the columns of the feed-forward neurons."""
         matrix: np.ndarray = self.to_matrix(inputs=True)
-        return matrix if self._axes[0] == "post_id" else matrix.T
+        return matrix
 
     def to_pandas(self, matrix: bool = False) -> Any:
         """A DataFrame with a row for each synapse: ``post_id``, ``pre_id`` and ``weight_ms``. Needs pandas.
@@ -80,9 +80,10 @@ class Synapses:
         """
         import pandas
 
-        rows, columns = self._axes
         if matrix:
-            return pandas.DataFrame(self.toarray(), pandas.Index(self.unit_ids, name=rows), pandas.Index(self.partner_ids, name=columns))
+            labels = pandas.Index(self.unit_ids, name="post_id"), pandas.Index(self.partner_ids, name="pre_id")
+            return pandas.DataFrame(self.toarray(), *labels)
+        rows, columns = self._axes
         ids = {rows: np.repeat(self.unit_ids, np.diff(self.indptr)), columns: self.partner_ids[self.indices]}
         return Record(ids, weight_ms=self.data).to_pandas()
 

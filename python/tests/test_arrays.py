@@ -56,7 +56,7 @@ class SourcesTest(WithNetworks):
             network = self.network(f"network{number}", wiring=form, static_wiring=form)
             np.testing.assert_array_equal(network.plastic_synapses().to_matrix(), weights)
             np.testing.assert_array_equal(network.static_synapses().to_matrix(sparse=True).toarray(), weights)
-        np.testing.assert_array_equal(network.static_synapses().toarray(), weights.T)
+        np.testing.assert_array_equal(network.static_synapses().toarray(), weights)
 
     def test_should_take_the_synapses_of_another_network(self) -> None:
         first = self.network()
