@@ -2,7 +2,10 @@ package io.entrain.cli;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.JobConsole;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.files.HeldResults;
+import io.entrain.training.TrainingListener;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -13,13 +16,17 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sun.misc.Signal;
 
 /**
@@ -30,8 +37,11 @@ import sun.misc.Signal;
  * the input acts like SIGTERM. Standard output has the line {@code ready}, and for each request {@code begin}, the lines of the command
  * after {@code out} or {@code err} and a space, and {@code end} with the exit code.
  *
- * <p>The process ends whenever a new one would serve better. If that is in place of {@code begin}, the command has not run. If it is in
- * place of {@code end}, the exit code of the process is that of the command.
+ * <p>Between the requests {@code hold} and {@code release}, the results of all commands stay {@linkplain HeldResults held}, so that the
+ * caller can read their files. {@code hold} can be repeated, and also takes files and directories that the caller is going to write.
+ *
+ * <p>While nothing is held, the process ends whenever a new one would serve better. If that is in place of {@code begin}, the command has
+ * not run. If it is in place of {@code end}, the exit code of the process is that of the command.
  */
 final class CommandServer {
   /** The argument that starts it. */
@@ -59,6 +69,8 @@ final class CommandServer {
   private final OutputStream answers;
   private volatile boolean busy;
   private volatile long beganNs;
+  /** From {@code hold} to {@code release}; otherwise null. */
+  private @Nullable HeldResults held;
 
   CommandServer(OutputStream answers) {
     this.answers = answers;
@@ -72,17 +84,22 @@ final class CommandServer {
     ignoreCtrlCWhileIdle();
     PrintStream status = lines("");
     status.println("ready");
-    for (String[] args = nextRequest(); args.length > 0 && classPathState().equals(classPathAtStart); args = nextRequest()) {
+    boolean mustEnd = false;
+    for (String[] args = nextRequest(); args.length > 0 && (held != null || hasSameClassPath()); args = nextRequest()) {
       beganNs = System.nanoTime();
       busy = true;
       status.println("begin");
       int code = run(args);
-      if (!canContinueAfter(args, code)) {
+      mustEnd |= !canContinueAfter(args, code);
+      if (mustEnd && held == null) {
         return code;
+      } else if (mustEnd) {
+        shrinkHeap();
       }
       busy = false;
       status.println("end " + code);
     }
+    release();
     return ExitCode.OK;
   }
 
@@ -92,12 +109,37 @@ final class CommandServer {
       System.setOut(err); // what plugins and libraries print must not be taken for an answer
       System.setErr(err);
       try {
-        return Main.run(args, System.getenv(), out, err);
+        return switch (args[0]) {
+          case "hold" -> hold(List.of(args).subList(1, args.length), err);
+          case "release" -> release();
+          default -> held == null
+              ? Main.run(args, System.getenv(), out, err)
+              : ScopedValue.where(JobConsole.HELD_BY_CALLER, held).call(() -> Main.run(args, System.getenv(), out, err));
+        };
       } finally {
         System.setOut(ofProcess);
         System.setErr(ofProcess);
       }
     }
+  }
+
+  private int hold(List<String> paths, PrintStream err) {
+    held = Objects.requireNonNullElseGet(held, HeldResults::new);
+    try {
+      List<HeldResults.Name> names = paths.stream().map(Path::of).map(HeldResults.Name::of).toList();
+      held.hold(names, reason -> err.println("entrain: " + TrainingListener.WAITING + reason), () -> false);
+    } catch (InvalidPathException _) {
+      // The command that gets this path says what is wrong with it.
+    }
+    return ExitCode.OK;
+  }
+
+  private int release() {
+    if (held != null) {
+      held.close();
+      held = null;
+    }
+    return ExitCode.OK;
   }
 
   private PrintStream lines(String prefix) {
@@ -177,6 +219,10 @@ final class CommandServer {
     } catch (IllegalArgumentException _) {
       // This JVM handles no signals.
     }
+  }
+
+  private boolean hasSameClassPath() {
+    return classPathState().equals(classPathAtStart);
   }
 
   /** Differs after a library, such as a plugin, was replaced, or was added to the folder of the others. */

@@ -73,6 +73,7 @@ public final class AnalyseJob {
           Stream.concat(Identifiability.warning(stored, analysis.loop()).stream(), InferredSigns.warning(stored).stream()).toList();
       warnings.forEach(reporter::warn);
       networks.add(new Network(path, analysis, recorded, warnings));
+      reporter.holdResultsIn(request.directories.toArray(Path[]::new)); // the listener writes the tables
       reporter.report(networks.getLast());
     }
     List<Agreement> agreement = networks.size() < 2

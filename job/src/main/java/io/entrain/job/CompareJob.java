@@ -146,6 +146,12 @@ public final class CompareJob {
       CompareRequest request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, boolean isScoreOfFit,
       JobContext context) {
     return context.run(reporter -> {
+      if (request.perturbation == null) {
+        reporter.holdResultsIn(request.directory, Objects.requireNonNullElse(request.savedIn, request.directory));
+      } else {
+        String stored = PerturbationResultsFile.choice(request.directory, request.perturbation).fileName();
+        reporter.hold(List.of(PerturbJob.heldName(request.directory, stored)));
+      }
       CompareJob job = new CompareJob(request, network, recording, reporter);
       reporter.advanced(ComparedSessions.PHASE, 0, 1);
       return request.perturbation == null ? job.compareTest(estimates, isScoreOfFit) : job.comparePerturbation(request.perturbation);

@@ -40,6 +40,7 @@ public final class CompareRatesJob {
       if (rates.isEmpty()) {
         throw new ConfigException(directory + ": the network has learned no recorded rates; name a recording to compare it with");
       }
+      reporter.holdResultsIn(directory);
       reporter.outputs().require(directory, ResultFiles.MEAN_RATES);
       Path spikes = CompareJob.spikesOfTest(StoredNetwork.in(opened), reporter);
       SpikeTrains model = reporter.during("comparing with the recording", () -> SpikeTrains.read(spikes));

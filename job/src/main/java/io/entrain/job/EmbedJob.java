@@ -6,6 +6,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.AtomicFile;
+import io.entrain.files.HeldResults;
 import io.entrain.files.Json;
 import io.entrain.files.RunLock;
 import io.entrain.request.AnalyseRequest;
@@ -157,8 +158,12 @@ public final class EmbedJob {
   }
 
   private boolean isCurrent(Evaluation evaluation, ExperimentConfig config) {
-    return evaluation.trials == request.trials && Objects.requireNonNullElse(request.loops, 0) <= evaluation.weights.loop()
-        && newestWeights(config).equals(Optional.of(evaluation.weights)) && evaluation.tables.equals(checksums());
+    if (Objects.requireNonNullElse(request.loops, 0) > evaluation.weights.loop()
+        || !newestWeights(config).equals(Optional.of(evaluation.weights))) {
+      return false;
+    }
+    reporter.holdResultsIn(directory);
+    return evaluation.trials == request.trials && evaluation.tables.equals(checksums());
   }
 
   private Optional<WeightsId> newestWeights(ExperimentConfig config) {
@@ -201,6 +206,11 @@ public final class EmbedJob {
     @Override
     public void advanced(String phase, long done, long total) {
       reporter.advanced(phase, done, total);
+    }
+
+    @Override
+    public HeldResults heldResults() {
+      return reporter.heldResults();
     }
   }
 

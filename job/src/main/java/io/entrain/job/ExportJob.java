@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.analysis.LearnedReader;
+import io.entrain.files.HeldResults;
 import io.entrain.job.export.ExportFormat;
 import io.entrain.job.export.ExportedFiles;
 import io.entrain.job.export.ExportedNetwork;
@@ -42,6 +43,7 @@ public final class ExportJob {
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore))).synapses(experiment);
     ExportedNetwork network = ExportedNetwork.of(experiment, synapses, request.task - 1, request.trial - 1);
+    reporter.hold(List.of(HeldResults.Name.of(folder)));
     List<Path> files = NetworkExport.write(
         network, NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), format, folder);
     NetworkExport.missingParts(network, format).ifPresent(text -> reporter.warn(Warning.Kind.RUN, text));

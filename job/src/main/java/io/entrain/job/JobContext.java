@@ -80,7 +80,12 @@ public record JobContext(
 
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
   public <T> T run(Function<Reporter, T> job) {
-    return Parallel.withThreads(parallelism(), () -> job.apply(new Reporter(this)));
+    Reporter reporter = new Reporter(this);
+    try {
+      return Parallel.withThreads(parallelism(), () -> job.apply(reporter));
+    } finally {
+      reporter.release();
+    }
   }
 
   /** Number of threads for independent pieces of work. */

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.files.HeldResults;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.output.OutputCheck;
 import java.util.concurrent.CancellationException;
@@ -26,6 +27,11 @@ public interface JobListener extends ProgressListener, TrainingListener {
   /** The check that a job makes before it writes. A listener that draws the results adds its figures. */
   default OutputCheck outputs() {
     return OutputCheck.PLAIN;
+  }
+
+  /** Where the job keeps the results that it has to itself, and which it closes. A listener that goes on to use them shares its own. */
+  default HeldResults heldResults() {
+    return new HeldResults();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.files.AtomicFile;
+import io.entrain.files.HeldResults.Name;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.perturbation.PerturbationChoice;
@@ -122,10 +123,16 @@ public final class PerturbJob {
     return context.run(reporter -> run(request, recording, choices, reporter));
   }
 
-  /** Names the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
+  /** Names and holds the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
   public static List<PerturbationChoice> plan(PerturbRequest request, List<Path> folders, Reporter reporter) {
-    List<PerturbationChoice> choices =
-        PerturbationNames.assign(RequestedPerturbations.of(request, StoredNetwork.in(request.directory)), folders);
+    List<PerturbationChoice> requested = RequestedPerturbations.of(request, StoredNetwork.in(request.directory));
+    reporter.hold(
+        folders.stream().flatMap(
+            folder -> Stream.concat(
+                requested.stream().map(choice -> heldName(folder, choice.fileName())),
+                Stream.ofNullable(request.perturbations).map(table -> Name.of(PerturbationResultsFile.scanFile(folder, table)))))
+            .toList());
+    List<PerturbationChoice> choices = PerturbationNames.assign(requested, folders);
     OutputCheck check = TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
         .reading(Stream.of(request.perturbations, request.recording, request.drivePattern).filter(Objects::nonNull).toList());
     for (Path folder : folders) {
@@ -145,6 +152,11 @@ public final class PerturbJob {
       }
     }
     return choices;
+  }
+
+  /** What a call holds to have the files of a perturbation to itself. */
+  static Name heldName(Path folder, String perturbation) {
+    return Name.of(folder.resolve(PerturbationResultsFile.FOLDER).resolve(PerturbationNames.stem(perturbation)));
   }
 
   private static Path folderOf(PerturbRequest request) {

@@ -1,13 +1,16 @@
 package io.entrain.job;
 
 import io.entrain.engine.simulation.Backend;
+import io.entrain.files.HeldResults;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.output.OutputCheck;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The listener of one running job. It passes everything on, collects the warnings for the result, and cancels the job. Thread-safe. */
 public final class Reporter implements JobListener {
@@ -18,11 +21,18 @@ public final class Reporter implements JobListener {
 
   private final JobContext context;
   private final JobListener listener;
+  private final HeldResults held;
   private final Set<Warning> warnings = new CopyOnWriteArraySet<>();
 
   Reporter(JobContext context) {
     this.context = context;
     listener = context.listener();
+    held = listener.heldResults();
+  }
+
+  /** Called once, when the job has ended. */
+  void release() {
+    held.close();
   }
 
   /** The context for another job that is a step of this one, and whose warnings are those of this one too. */
@@ -41,6 +51,26 @@ public final class Reporter implements JobListener {
     return step.get();
   }
 
+  /**
+   * Waits until no other call uses these results, and keeps them until the caller of the job has used them. A cluster gives a directory to
+   * one job at a time, and there a process that hangs must not keep out its successor.
+   */
+  public void hold(List<HeldResults.Name> names) {
+    if (!context.otherNodes().isCluster()) {
+      held.hold(names, this::waiting, this::cancelRequested);
+    }
+  }
+
+  /** The same for the last test in each of these folders, and for what follows from it. */
+  public void holdResultsIn(Path... folders) {
+    hold(Stream.of(folders).map(HeldResults.Name::resultsIn).toList());
+  }
+
+  @Override
+  public HeldResults heldResults() {
+    return held.share();
+  }
+
   public void warn(Warning.Kind kind, String message) {
     warn(new Warning(kind, message));
   }
@@ -49,6 +79,11 @@ public final class Reporter implements JobListener {
   public void warn(Warning warning) {
     warnings.add(warning);
     listener.warn(warning);
+  }
+
+  @Override
+  public void waiting(String reason) {
+    listener.waiting(reason);
   }
 
   @Override

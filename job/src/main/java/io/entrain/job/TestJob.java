@@ -79,10 +79,10 @@ public final class TestJob {
     Path folder = named.equals(request.directory) ? directory.path() : named;
     Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);
-    TestResults results =
-        HardwareChoice.run(
-            backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, reporter, reporter),
-            reporter.context());
+    Runnable hold = () -> reporter.holdResultsIn(folder); // only now, so that tests side by side simulate at the same time
+    TestResults results = HardwareChoice.run(
+        backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, hold, reporter, reporter),
+        reporter.context());
     return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings(), !request.signals.isEmpty());
   }
 

@@ -84,6 +84,11 @@ public final class TrainJob implements TrainingListener {
   }
 
   @Override
+  public void waiting(String reason) {
+    reporter.waiting(reason);
+  }
+
+  @Override
   public void processorsUsed(String reason) {
     reporter.processorsUsed(reason);
   }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,8 @@ public final class PerturbationNames {
   private static final Pattern SIGNS = Pattern.compile("-(plus|minus)(?=-|$)");
   private static final Pattern QUOTED_OR_SPACE = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\s+");
   private static final Set<String> ENDINGS = ResultFiles.endingsOfPerturbation();
+  private static final Pattern SUFFIXES = Pattern.compile(
+      ENDINGS.stream().filter(ending -> !ending.isEmpty()).collect(Collectors.joining("|", "(?<=.)(-[0-9a-f]{8}|", ")+$")));
 
   private final List<Path> directories;
   private final List<String> storedNames;
@@ -43,6 +46,11 @@ public final class PerturbationNames {
     PerturbationNames names = new PerturbationNames(directories);
     choices.forEach(choice -> names.named.add(new PerturbationChoice(names.of(choice), choice.change(), choice.fromMs(), choice.toMs())));
     return List.copyOf(names.named);
+  }
+
+  /** A name without checksums and endings. Perturbations whose files could get the same name have the same stem. */
+  public static String stem(String name) {
+    return SUFFIXES.matcher(name.toLowerCase(Locale.ROOT)).replaceFirst("");
   }
 
   /** A text that is equal for perturbations that differ only in their spaces and quotation marks. */

@@ -109,16 +109,16 @@ public record LocalExperiment(
    * @param listener receives finished trials and warnings
    */
   public TestResults test(TestOptions options, ProgressListener progress, TrainingListener listener) {
-    return test(options, directory.path(), progress, listener);
+    return test(options, directory.path(), () -> {}, progress, listener);
   }
 
-  /** The same, but the files are written into this folder. */
-  public TestResults test(TestOptions options, Path folder, ProgressListener progress, TrainingListener listener) {
+  /** The same, but the files are written into this folder. {@code beforeWriting}: runs after the trials, when no file has changed yet. */
+  public TestResults test(TestOptions options, Path folder, Runnable beforeWriting, ProgressListener progress, TrainingListener listener) {
     ConfigException.requireAtLeast(1, "trials", options.trials());
     ConfigException.requireAtLeast(1, "threads", options.threads());
     directory.loaded().notes().forEach(listener::warn);
     TestedNetwork network = TestedNetwork.open(this, options.restorePoint(), options.threads(), listener::warn);
-    TestResults results = new TestRunner(directory.path(), network, options, progress).run(folder, listener);
+    TestResults results = new TestRunner(directory.path(), network, options, progress).run(folder, beforeWriting, listener);
     TestResultsFile.write(folder.resolve(TestResultsFile.NAME), results);
     return results;
   }

@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,9 +84,13 @@ public final class TestRunner {
   /** A trial, the number of spikes of all neurons, and how long it took. */
   private record TimedTrial(TestResults.Trial trial, int[] counts, double seconds) {}
 
-  /** Runs the trials. Writes the files of spikes and of potentials into a folder, if the options ask for them. */
-  public TestResults run(Path folder, TrainingListener listener) {
-    TestResults results = runWithSpikes(folder, listener);
+  /** Runs the trials, and then {@code beforeWriting}. Writes spikes and potentials into a folder, if the options ask for them. */
+  public TestResults run(Path folder, Runnable beforeWriting, TrainingListener listener) {
+    TestResults results = runWithSpikes(folder, () -> {
+      TestResults simulated = runTrials(listener);
+      beforeWriting.run();
+      return simulated;
+    });
     if (intracellular == null) {
       IntracellularRecorder.removeEarlier(folder);
     } else {
@@ -94,17 +99,17 @@ public final class TestRunner {
     return results;
   }
 
-  private TestResults runWithSpikes(Path folder, TrainingListener listener) {
+  private TestResults runWithSpikes(Path folder, Supplier<TestResults> simulation) {
     int trials = TrialBatch.count(options.trials(), experiment.tasks().size());
     TestOptions.SpikeOutput output = options.spikes();
     if (output == null) {
-      return runTrials(listener);
+      return simulation.get();
     }
     Path file = folder.resolve(output.format().fileName());
     TimeConfig time = config.time();
     try (SpikeLog log = new SpikeLog(file, trials, recorded(output.neurons()), time.steps(), time.dtMs())) {
       spikes = log;
-      TestResults results = runTrials(listener);
+      TestResults results = simulation.get();
       SpikeFile.Origin origin =
           new SpikeFile.Origin(
               config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(), units,

@@ -4,6 +4,9 @@ import io.entrain.engine.simulation.Backend;
 
 /** Callbacks of a training run or a test, called on the thread that started it. */
 public interface TrainingListener {
+  /** The beginning of the message about a wait. The Python package shows such a line at once. */
+  String WAITING = "waiting: ";
+
   /** Called after each loop. */
   default void loopCompleted(LoopSummary summary) {}
 
@@ -23,6 +26,11 @@ public interface TrainingListener {
 
   /** Called with a warning for the user, one line of text. The run continues. */
   default void warn(String message) {}
+
+  /** Called if another process has the directory, or a result in it, which the reason says. By default, this is a warning. */
+  default void waiting(String reason) {
+    warn(WAITING + reason);
+  }
 
   /** Called if processors take over from GPUs. By default, this is a warning. */
   default void processorsUsed(String reason) {

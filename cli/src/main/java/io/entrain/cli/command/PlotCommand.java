@@ -3,9 +3,11 @@ package io.entrain.cli.command;
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.ExitCode;
+import io.entrain.cli.output.JobConsole;
 import io.entrain.cli.plot.DirectoryFigures;
 import io.entrain.cli.plot.Format;
 import io.entrain.config.ConfigException;
+import io.entrain.files.HeldResults;
 import io.entrain.request.NeuronList;
 import io.entrain.request.OptionConverters;
 import io.entrain.result.provenance.StoredResult;
@@ -52,9 +54,13 @@ public final class PlotCommand extends BaseCommand {
     if (!whole && !Files.exists(results)) {
       throw missing(results);
     }
-    DirectoryFigures.lastTest(directory, results).map(StoredResult::message).filter(message -> !message.isEmpty())
-        .ifPresent(screen()::notice);
-    List<Path> written = DirectoryFigures.draw(directory, results, format, neurons == null ? null : NeuronList.parse("", neurons));
+    List<Path> written;
+    try (JobConsole console = new JobConsole(screen())) {
+      console.hold(HeldResults.Name.resultsIn(directory));
+      DirectoryFigures.lastTest(directory, results).map(StoredResult::message).filter(message -> !message.isEmpty())
+          .ifPresent(console.screen::notice);
+      written = DirectoryFigures.draw(directory, results, format, neurons == null ? null : NeuronList.parse("", neurons));
+    }
     if (written.isEmpty()) {
       throw missing(results);
     }

@@ -7,6 +7,7 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
+import io.entrain.files.HeldResults;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
 import io.entrain.job.InitJob;
@@ -33,9 +34,13 @@ import org.jspecify.annotations.Nullable;
  * Warnings about the course of a job go to standard error at once. The others follow the text of their step, or are notes of the result.
  */
 public class JobConsole implements JobListener, AutoCloseable {
+  /** What the program that has asked for a command holds, if it goes on to read the files of the result. */
+  public static final ScopedValue<HeldResults> HELD_BY_CALLER = ScopedValue.newInstance();
+
   public final Screen screen;
   private final ProgressDisplay progress;
   private final OutputCheck outputs;
+  private final HeldResults held = HELD_BY_CALLER.isBound() ? HELD_BY_CALLER.get().share() : new HeldResults();
   private final List<Warning> pending = new ArrayList<>();
   private final @Nullable Format figures;
   private boolean holdsWarnings;
@@ -56,6 +61,17 @@ public class JobConsole implements JobListener, AutoCloseable {
   @Override
   public final OutputCheck outputs() {
     return outputs;
+  }
+
+  /** The results of a job stay held until they are drawn. */
+  @Override
+  public final HeldResults heldResults() {
+    return held.share();
+  }
+
+  /** Waits until no other command uses this result, and keeps it until this console is closed. */
+  public final void hold(HeldResults.Name name) {
+    held.hold(List.of(name), this::waiting, this::stopRequested);
   }
 
   /** The context of a job that trains with the actors of a cluster, on this number of shards. */
@@ -222,9 +238,11 @@ public class JobConsole implements JobListener, AutoCloseable {
 
   @Override
   public void close() {
-    synchronized (this) {
-      handleSignals(false);
-      releaseWarnings();
+    try (held) {
+      synchronized (this) {
+        handleSignals(false);
+        releaseWarnings();
+      }
     }
   }
 

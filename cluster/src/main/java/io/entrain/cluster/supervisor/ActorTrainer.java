@@ -31,8 +31,10 @@ import io.entrain.training.plugin.PluginLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -139,6 +141,7 @@ public final class ActorTrainer {
       throws InterruptedException {
     List<LoopSummary> summaries = new ArrayList<>();
     boolean stopSent = false;
+    Set<String> awaited = new HashSet<>();
     while (true) {
       if (!stopSent && listener.stopRequested()) {
         system.tell(new TrainingSupervisor.Request(OperationKind.STOP, "stop"));
@@ -153,6 +156,11 @@ public final class ActorTrainer {
         case TrainingEvent.CheckpointSaved(int loop) -> listener.checkpointSaved(loop);
         case TrainingEvent.ProcessorsUsed(String reason) -> listener.processorsUsed(reason);
         case TrainingEvent.Warned(String message, var _) -> listener.warn(message);
+        case TrainingEvent.Waiting(String reason, var _) -> {
+          if (awaited.add(reason)) {
+            listener.waiting(reason);
+          }
+        }
         case TrainingEvent.StoppedEarly(String why) -> listener.stoppedEarly(why);
         case TrainingEvent.Recovering(Failure failure, Duration after) ->
             listener.warn("%s; continuing from the last checkpoint in %d s".formatted(failure.message(), after.toSeconds()));

@@ -4,6 +4,7 @@ import io.entrain.comparison.RecordingNotes;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.DataFileException;
+import io.entrain.files.HeldResults;
 import io.entrain.files.SpillFile;
 import io.entrain.fit.coupling.CouplingEstimator;
 import io.entrain.job.JobContext;
@@ -124,6 +125,7 @@ public final class ConvertJob {
     Path target = request.target();
     if (target != null) {
       reporter.advanced("writing", 0, 1);
+      reporter.hold(List.of(HeldResults.Name.of(target)));
       conversion.result().write(target);
       RecordingNotes.of(conversion.result(), target, CouplingEstimator::whyTooCoarse).forEach(note);
     }

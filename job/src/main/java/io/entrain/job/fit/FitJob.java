@@ -159,6 +159,7 @@ public final class FitJob {
         plan.record(FitPlan.Stage.TRAINING, training.complete(), Map.of(), training.warnings());
       }
       reporter.report(training);
+      reporter.holdResultsIn(directory.path());
       Optional<Evaluation> evaluation = training.complete()
           ? Optional.of(
               new FitEvaluation(directory.keepingExperiment(), design, recording.reopenIfModified(), estimates, trials, reporter)

@@ -32,6 +32,7 @@ public final class ReportJob {
     reporter.advanced("writing the report", 0, 1);
     Path file = Objects.requireNonNullElse(request.file, request.directory.resolve(ReportPage.NAME));
     reporter.outputs().advising("name another file for the report").require(file, ResultFiles.REPORT);
+    reporter.holdResultsIn(request.directory);
     if (!(DirectoryIdentity.of(request.directory) instanceof DirectoryIdentity.Study)) {
       ReportPage.write(request.directory, request.compareWith, file, Release.title());
     } else if (request.compareWith == null) {

@@ -12,6 +12,7 @@ import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * One network of a sweep and its data directory. After an interruption, call the same steps again: they skip what is already done.
@@ -20,6 +21,7 @@ import java.nio.file.Path;
  * @param files writes the parameter file, and copies other files that the parameters name
  */
 record SweptNetwork(Combination combination, Path directory, GivenSettings given, Runnable files) {
+  private static final int MAX_TESTS = 3;
   /** Number of loops that it was trained for. */
   int trained() {
     return ExperimentDirectory.ifInitialised(directory).map(this::trained).orElse(0);
@@ -44,32 +46,33 @@ record SweptNetwork(Combination combination, Path directory, GivenSettings given
     }
   }
 
-  /** Tests the newest checkpoint. */
+  /** Tests the newest checkpoint. This is repeated if the test of another call has taken its place before it was read. */
   NetworkResult test(SweepSteps steps, int trials) {
-    if (!isTested(ExperimentDirectory.open(directory), trials)) {
+    ExperimentDirectory opened = ExperimentDirectory.open(directory);
+    Optional<TestResults> results = storedTest(opened, trials);
+    for (int attempt = 0; results.isEmpty() && attempt < MAX_TESTS; attempt++) {
       NetworkReleases.addThisRelease(directory);
       steps.test(directory, trials);
+      results = storedTest(opened, trials);
     }
-    return NetworkResult.complete(combination, directory, TestResultsFile.read(directory.resolve(TestResultsFile.NAME)));
+    return NetworkResult.complete(
+        combination, directory, results.orElseThrow(() -> new ConfigException(directory + ": other commands keep replacing its test")));
   }
 
-  private boolean isTested(ExperimentDirectory network, int trials) {
-    Path file = directory.resolve(TestResultsFile.NAME);
-    if (!Files.exists(file)) {
-      return false;
-    }
+  private Optional<TestResults> storedTest(ExperimentDirectory network, int trials) {
     try {
-      TestResults last = TestResultsFile.read(file);
-      return last.trials() == trials && last.checkpointLoop() == trained(network)
-          && last.parametersDigest().equals(network.loaded().experiment().digest());
+      return Optional.of(directory.resolve(TestResultsFile.NAME)).filter(Files::exists).map(TestResultsFile::read).filter(
+          last -> last.trials() == trials && last.checkpointLoop() == trained(network)
+              && last.parametersDigest().equals(network.loaded().experiment().digest()));
     } catch (DataFileException _) {
-      return false; // it is written again
+      return Optional.empty(); // it is written again
     }
   }
 
   /** Whether nothing is left to do. */
   boolean isComplete(int loops, int trials) {
-    return ExperimentDirectory.ifInitialised(directory).filter(opened -> trained(opened) == loops && isTested(opened, trials)).isPresent();
+    return ExperimentDirectory.ifInitialised(directory).filter(opened -> trained(opened) == loops)
+        .flatMap(opened -> storedTest(opened, trials)).isPresent();
   }
 
   /**
