@@ -5,7 +5,7 @@ import hashlib
 import json
 import re
 from pathlib import Path
-from typing import Any, Container, Dict, List, NamedTuple, Optional, Sequence, Set
+from typing import Any, Container, Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
 import h5py
 import numpy as np
@@ -163,14 +163,18 @@ def event_of(source: h5py.File) -> str:
     return "start of trial" if column == "start_time" else column
 
 
+def identity(source: h5py.File) -> Tuple[Optional[str], ...]:
+    """The checksums of the content and of the tables of a converted recording, which stay if it is only converted again."""
+    known = origin(source)
+    return tuple(known.get(name) for name in ("content_checksum", "tables_checksum"))
+
+
 def _are_same(learned: Path, recording: Path) -> bool:
-    """Whether a recording was only converted again, so that the checksums of its content and of its tables are the learned ones."""
     try:
         with h5py.File(learned, "r") as one, h5py.File(recording, "r") as other:
-            first, second = origin(one), origin(other)
+            return all(identity(one)) and identity(one) == identity(other)
     except OSError:
         return False
-    return all(name in first and first[name] == second.get(name) for name in ("content_checksum", "tables_checksum"))
 
 
 def fingerprint(file: Path) -> str:

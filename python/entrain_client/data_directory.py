@@ -2,24 +2,22 @@
 
 import contextlib
 import csv
-import itertools
 import json
 import os
+import secrets
 import tempfile
 import weakref
-from collections import defaultdict
 from pathlib import Path
-from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
 
-from . import alignment, arguments, checkpoints, command, stored
+from . import alignment, arguments, atomic_file, checkpoints, command, stored
 from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
 from .given_tables import saved_perturbation, saved_sources
-from .intracellular import Intracellular
 from .messages import folder_for_arguments
 from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, PerturbOptions, TestOptions, Time, Wiring
 from .record import Record
@@ -35,9 +33,8 @@ from .units import Neurons
 
 PARAMETERS = "entrain.conf"
 _OF_A_FIT = ("fit.json", "test.h5", "spikes.h5")
-# Simulations without a seed are counted for each directory. Their seeds lie far from those that people choose.
-_FIRST_UNNAMED_SEED = 1 << 40
-_simulations: "defaultdict[Path, Iterator[int]]" = defaultdict(itertools.count)
+# A seed that is drawn stays the same in a table of floating-point numbers.
+_SEED_BITS = 53
 
 
 def plain_value(value: object) -> object:
@@ -60,6 +57,16 @@ class Experiment:
         if self._failures:
             raise self._failures.pop()
         return self.directory
+
+    def __getstate__(self) -> Dict[str, Any]:
+        """A copy, as a worker gets it, has no share in a training. One that nobody iterates runs first."""
+        training = None if self._training is None else self._training()
+        try:
+            if training is not None:
+                training.wait_unless_begun()
+        except EntrainError as error:
+            self._failures.append(error)
+        return {**vars(self), "_training": None, "_failures": list(self._failures)}
 
     def _neurons(self, name: str, given: Neurons) -> Optional[str]:
         return arguments.neurons(name, given, self._ready())
@@ -169,8 +176,9 @@ class Experiment:
         chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
         sampling = arguments.sampling(options, self._ready())
         words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling})
-        command.run("test", self._ready(), *words)
-        return TestResults(self.directory / "test.h5", alignment.of(self.directory))
+        with command.holding():
+            command.run("test", self.directory, *words)
+            return TestResults(Path(options.get("save_in") or self.directory, "test.h5"), alignment.of(self.directory))
 
     def simulate(
         self,
@@ -193,8 +201,8 @@ class Experiment:
     ) -> Spikes:
         """Simulates independent trials of each condition with frozen weights, and returns the spikes of all neurons.
 
-        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, each call gives other trials,
-        and a script gives the same ones whenever it is run. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
+        ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, a new one is drawn, which the
+        result has as ``seed``. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
         with negative ids.
 
         ``record``: neurons whose membrane potentials and synaptic currents the result has as ``intracellular``. ``record_every``: the time
@@ -215,49 +223,62 @@ class Experiment:
         >>> network.simulate(20, seed=1, silence="area == 'A'", during_s=(0.2, 0.6)).plot()
         """
         directory = self._ready()
-        if seed is None and (earlier := next(_simulations[directory.resolve()])):
-            seed = _FIRST_UNNAMED_SEED + earlier
-        options.update(arguments.sampling({"record": record, "record_every": record_every}, directory))
+        given = {**options, **arguments.sampling({"record": record, "record_every": record_every}, directory)}
+        given.update(seed=_given_or_drawn(seed), restore=restore, spikes="all")
+        if given.get("spikes_format") not in (None, "sonata"):
+            raise EntrainError("spikes_format: simulate() returns the spikes; test() and perturb() write them in other formats")
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         if "during" in options or any(value is not None for value in change.values()):
-            return self._perturbed_spikes(trials, hidden, {**options, **change, "seed": seed, "restore": restore, "signals": signals})
-        if signals is not None:
-            with self._trial_folder(signals, {**options, "ntrials": trials, "seed": seed, "restore": restore, "spikes": "all"}) as folder:
-                return self._spikes(folder, hidden, record)
-        scored = restore is None and all(
-            (directory / name).exists() and stored.state(directory, name).state == "current" for name in _OF_A_FIT)
-        folder = directory / stored.SIMULATED if scored else directory
-        given = {"ntrials": trials, "seed": seed, "restore": restore, "spikes": "all", "save_in": folder}
-        command.run("test", directory, *command.options({**options, **given}))
-        if scored:
-            (folder / "version").write_text(str(stored.test_version(directory)), encoding="ascii")
-        return self._spikes(folder, hidden, record)
+            spikes = self._perturbed_spikes(trials, hidden, {**given, **change, "signals": signals})
+        elif signals is not None or given.get("save_in"):
+            with self._trial_folder(signals, {**given, "ntrials": trials}) as folder:
+                spikes = self._spikes(folder, hidden, record)
+        else:
+            spikes = self._stored_spikes(hidden, record, {**given, "ntrials": trials})
+        spikes.seed = given["seed"]
+        return spikes
+
+    def _stored_spikes(self, hidden: bool, record: Neurons, options: Mapping[str, object]) -> Spikes:
+        """Simulates trials that become the last test."""
+        scored = options["restore"] is None and all(
+            (self.directory / name).exists() and stored.state(self.directory, name).state == "current" for name in _OF_A_FIT)
+        folder = self.directory / stored.SIMULATED if scored else self.directory
+        with command.holding():
+            command.run("test", self.directory, *command.options({**options, "save_in": folder}))
+            if scored:
+                atomic_file.write(folder / "version", str(stored.test_version(self.directory)).encode("ascii"))
+            return self._spikes(folder, hidden, record)
 
     def simulate_rates(self, trials: int = 100, *, signals: Any = None, seed: Optional[int] = None, **options: Any) -> Record:
-        """As :meth:`simulate`, but returns only the means of the trials: ``rates_hz`` (conditions, time, neurons), and ``times_s``."""
+        """As :meth:`simulate`, but returns only the mean ``rates_hz`` (conditions, time, neurons), their ``times_s``, and the ``seed``."""
+        seed = _given_or_drawn(seed)
         with self._trial_folder(signals, {**options, "ntrials": trials, "seed": seed, "mean_rates": True}) as folder:
             with h5py.File(folder / "test.h5", "r") as source:
                 rates_hz = source["population/rate_model"][:]
-            return Record(rates_hz=rates_hz, times_s=TestResults(folder / "test.h5", alignment.of(self.directory)).times_s)
+            return Record(rates_hz=rates_hz, times_s=TestResults(folder / "test.h5", alignment.of(self.directory)).times_s, seed=seed)
 
     @contextlib.contextmanager
-    def _trial_folder(self, signals: Any, options: Mapping[str, object]) -> Iterator[Path]:
-        """A temporary folder with the files of a test."""
-        with folder_for_arguments() as folder:
-            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder)), "save_in": Path(folder, "trials")}
-            command.run("test", self._ready(), *command.options(given))
-            yield Path(folder, "trials")
+    def _trial_folder(self, signals: Any, options: Mapping[str, Any]) -> Iterator[Path]:
+        """The folder with the files of a test: that of ``save_in``, or a temporary one."""
+        directory = self._ready()
+        with folder_for_arguments() as folder, command.holding():
+            trials = Path(options.get("save_in") or Path(folder, "trials"))
+            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder)), "save_in": trials}
+            command.run("test", directory, *command.options(given))
+            yield trials
 
     def _spikes(self, folder: Path, hidden: bool, record: Neurons) -> Spikes:
-        results, aligned = TestResults(folder / "test.h5"), alignment.of(self.directory)
-        spikes = Spikes(folder / "spikes.h5", aligned, results.times_ms[-1], results.learn_every_ms, hidden)
-        spikes.intracellular = None if record is None else Intracellular(folder, aligned)
+        aligned = alignment.of(self.directory)
+        results = TestResults(folder / "test.h5", aligned)
+        with h5py.File(folder / "spikes.h5", "r") as source:
+            spikes = Spikes(source, aligned, results.times_ms[-1], results.learn_every_ms, hidden)
+        spikes.intracellular = None if record is None else results.intracellular()
         return spikes
 
     def _perturbed_spikes(self, trials: int, hidden: bool, options: Mapping[str, Any]) -> Spikes:
         """The standard errors of an effect need two pairs of trials, so a single trial is the first of two."""
-        with tempfile.TemporaryDirectory() as folder:
-            options = {**options, "spikes": "all", "save_in": folder}
+        with tempfile.TemporaryDirectory() as folder, command.holding():
+            options = {**options, "save_in": options.get("save_in") or folder}
             spikes = self.perturb(2 if trials == 1 else trials, **options).spikes(hidden)
             spikes.intracellular = None if options["record"] is None else spikes.effect.intracellular()
         if trials == 1:
@@ -300,7 +321,9 @@ class Experiment:
             if passed["signals"] and not any(passed.get(name) for name in ("save_in", "spikes", "record")):
                 passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
-            return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
+            effect = PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
+        effect._forget_other_files(shown.files)
+        return effect
 
     def scan(
         self,
@@ -372,9 +395,11 @@ class Experiment:
         ``similarity``, ``eigenvalues`` and ``currents``. If some neurons are untrained, ``components`` and ``selectivity`` compare the
         populations. Its attribute ``warnings`` is a list. Other options are those of ``entrain analyse``.
         """
-        (result,) = command.run("analyse", self._ready(), *command.options({"ntrials": trials, **options}))
-        aligned = alignment.of(self.directory)
-        tables = {name.removeprefix("analysis-"): aligned.labelled(read_table(self.directory / f"{name}.csv")) for name in result.tables}
+        directory = self._ready()
+        with command.holding():
+            (result,) = command.run("analyse", directory, *command.options({"ntrials": trials, **options}))
+            aligned = alignment.of(directory)
+            tables = {name.removeprefix("analysis-"): aligned.labelled(read_table(directory / f"{name}.csv")) for name in result.tables}
         return Tables(tables, warnings=result.warnings)
 
     @takes(ExportOptions)
@@ -487,6 +512,11 @@ class Experiment:
         if not file.exists():
             raise EntrainError(f"{file}: there is no such file; {advice}")
         return file
+
+
+def _given_or_drawn(seed: Optional[int]) -> int:
+    """The system draws it, because workers inherit or reset the state of other generators."""
+    return secrets.randbits(_SEED_BITS) if seed is None else seed
 
 
 def _values(given: object) -> str:

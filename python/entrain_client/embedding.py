@@ -68,4 +68,4 @@ def embed(
     with given_tables.saved_sources(Path(directory), dict(options, rates=rates, ntrials=trials, embed=True)) as passed:
         files = command.texts("rates", passed.pop("rates"))
         (result,) = command.follow("embed", directory, *files, *command.options({**passed, "embed": None}, joined=True))
-    return EmbeddedNetwork(directory, result)
+        return EmbeddedNetwork(directory, result)

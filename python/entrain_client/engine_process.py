@@ -6,6 +6,7 @@ import re
 import subprocess
 import sys
 import tempfile
+import threading
 import weakref
 from contextlib import contextmanager, suppress
 from pathlib import Path
@@ -15,11 +16,15 @@ from .process import command_line
 
 # Java prints this whenever it uses vector instructions.
 _INCUBATOR_WARNING = "WARNING: Using incubator modules"
+# The beginning of a message that must not wait for the end of its command.
+_WAITING = "err entrain: waiting: "
 
 # The engines that wait for a command, the last one used at the end. Each call that runs beside another one needs its own. The list has no
 # lock, which a fork could copy while it is held, and which the destructor of a training could wait for in the thread that holds it.
 _idle: "List[Engine]" = []
 _all: "weakref.WeakSet[Engine]" = weakref.WeakSet()
+# Within a block of holding(), its attribute "engine" is the one that holds the results of this thread.
+_holder = threading.local()
 
 
 class Engine:
@@ -78,6 +83,8 @@ class Engine:
             elif re.fullmatch(r"end \d+", line):
                 self.code = int(line.removeprefix("end "))
                 return
+            elif line.startswith(_WAITING):
+                print(line.removeprefix("err "), file=sys.stderr, flush=True)
             else:
                 self.messages.append(line.removeprefix("err "))
         self.code = self.process.wait()
@@ -119,9 +126,16 @@ def start(launcher: str) -> None:
 @contextmanager
 def running(launcher: str, words: Sequence[str]) -> Iterator[Engine]:
     """Begins a command. If it has not ended at the end of the block, it is stopped together with its engine."""
-    if any("\0" in word for word in words):
-        raise ValueError("embedded null byte")
-    request = "".join(f"{word}\0" for word in (len(words), *words)).encode("utf-8", "surrogateescape")
+    request = _request(words)
+    holder: Optional[Engine] = getattr(_holder, "engine", None)
+    if holder is not None and holder.code is not None:
+        try:
+            holder.begin(request)
+            yield holder
+        finally:
+            if holder.code is None:
+                holder.stop()
+        return
     inherited = _inherited(launcher)
     while True:
         kept = _take_idle(inherited)
@@ -135,6 +149,28 @@ def running(launcher: str, words: Sequence[str]) -> Iterator[Engine]:
                 _idle.append(engine)
             else:
                 engine.stop()
+
+
+@contextmanager
+def holding(launcher: str, paths: Sequence[str]) -> Iterator[None]:
+    """Runs the commands of this thread in one engine, which holds their results and these paths until the outermost block ends."""
+    outer = getattr(_holder, "engine", None)
+    with running(launcher, ["hold", *paths]) as engine:
+        if list(engine.output()) or engine.code != 0:
+            raise OSError("\n".join(engine.messages) or f"has ended with exit code {engine.code}")
+        _holder.engine = engine
+        try:
+            yield
+        finally:
+            _holder.engine = outer
+            if engine is not outer and engine.code is not None and engine.begin(_request(["release"])):
+                list(engine.output())
+
+
+def _request(words: Sequence[str]) -> bytes:
+    if any("\0" in word for word in words):
+        raise ValueError("embedded null byte")
+    return "".join(f"{word}\0" for word in (len(words), *words)).encode("utf-8", "surrogateescape")
 
 
 def _inherited(launcher: str) -> object:
@@ -169,9 +205,10 @@ def _take_idle(inherited: object) -> Optional[Engine]:
 
 
 def _disown_all() -> None:
-    _idle.clear()
     for engine in _all:
         engine.disown()
+    _idle.clear()
+    _holder.engine = None
 
 
 atexit.register(_take_idle, None)

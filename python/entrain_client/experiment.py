@@ -5,7 +5,7 @@ import os
 from pathlib import Path
 from typing import Any, Mapping, Optional, Union
 
-from . import alignment, command
+from . import alignment, atomic_file, command
 from .command import EntrainError
 from .data_directory import Experiment, PARAMETERS, plain_value
 from .options import ImportOptions
@@ -65,7 +65,7 @@ def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
     lines = [f"{name} = {_written(name, value)}\n" for name, value in parameters.items()]
     command.ready()  # nothing is created if it cannot be used
     file.parent.mkdir(parents=True, exist_ok=True)
-    file.write_text(chosen + _WRITTEN_HERE + "".join(lines), encoding="utf-8")
+    atomic_file.write(file, (chosen + _WRITTEN_HERE + "".join(lines)).encode("utf-8"))
 
 
 def _written(name: str, value: object) -> str:

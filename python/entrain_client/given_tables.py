@@ -26,7 +26,7 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
     """The options of a command that makes a network, with a file in the directory for each array, matrix or table among them.
 
     ``network``: the one whose ids the neurons and synapses have, if that is not the network in the directory. If the command fails, the
-    directory keeps its files, and the message names the argument.
+    directory keeps its files, and the message names the argument. The block holds the directory, as ``command.holding`` does.
     """
     passed, network = {**given, "bin": arguments.time(given.get("bin"))}, network or directory
     in_memory = [name for name in (*_OVER_TIME, "stimulus", *_VECTORS, *_WIRINGS) if not _is_option(name, given.get(name))]
@@ -38,7 +38,7 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
         passed["time_axis"] = "first"
     contents = {name: _content(name, passed, network) for name in in_memory}
     files = {name: directory / f"given-{name}.h5" for name in contents}
-    with contextlib.ExitStack() as saved:
+    with command.holding(directory), contextlib.ExitStack() as saved:
         if contents and not directory.exists():
             directory.mkdir(parents=True)
             saved.callback(lambda: None if any(directory.iterdir()) else directory.rmdir())
@@ -57,10 +57,13 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
 
 @contextlib.contextmanager
 def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict[str, object]]:
-    """As ``arguments.perturbation``, with temporary files for a pattern of currents and for a table of perturbations."""
+    """As ``arguments.perturbation``, with temporary files for a pattern of currents and for a table of perturbations.
+
+    The block holds the results of its commands, as ``command.holding`` does.
+    """
     options = arguments.perturbation(given, network)
     pattern, table = options.get("drive_pattern"), options.get("perturbations")
-    with folder_for_arguments() as folder:
+    with folder_for_arguments() as folder, command.holding():
         if not _is_option("drive_pattern", pattern):
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
             options["drive_pattern"] = file = Path(folder, f"{name}.npy")

@@ -1,14 +1,12 @@
 """The membrane potentials and currents of some neurons in simulated trials."""
 
-from pathlib import Path
 from typing import Any, Dict, List
 
-import h5py
 import numpy as np
 
 from .alignment import Alignment
-from .command import EntrainError
 from .identifiers import by_index
+from .kept_file import KeptFile
 from .record import Record
 
 _QUANTITIES = ("potential", "current", "plastic_current")
@@ -27,11 +25,8 @@ class Intracellular:
     order of their spikes. ``neurons``, ``unit_ids`` (neurons): the indices and the ids of the neurons, in the order of ``record``.
     """
 
-    def __init__(self, folder: Path, alignment: Alignment) -> None:
-        file = folder / "intracellular.h5"
-        if not file.is_file():
-            raise EntrainError(f"{file}: there is no such file; repeat the trials with record=...")
-        with h5py.File(file, "r") as source:
+    def __init__(self, file: KeptFile, alignment: Alignment) -> None:
+        with file.open("repeat the trials with record=...") as source:
             self.potential: np.ndarray = source["potential"][:]
             self.potential_unit: str = np.bytes_(source["potential"].attrs.get("unit", "")).decode()
             self.current: np.ndarray = source["current"][:]

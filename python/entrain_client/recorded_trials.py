@@ -18,7 +18,7 @@ class RecordedTrials(Spikes):
     def __init__(self, recording: Any, session: Union[str, float, None]) -> None:
         """``recording``: a :class:`Recording`, whose module imports this one."""
         self._recording, self._session = recording, session
-        with h5py.File(recording.file, "r") as source:
+        with recording._open() as source:
             self._bin_s = float(source.attrs["bin_s"])
             begin_s = float(source.attrs["start_s"])
             self.window_s = (begin_s, round(begin_s + self._bin_s * len(recording.times_s), 9))

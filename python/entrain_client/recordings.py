@@ -56,12 +56,23 @@ class Recording:
             self.neurons.update({name: by_id(self.neurons[name]) for name in ("id", "unit_id") if name in self.neurons})
             self.unit_ids: np.ndarray = self.neurons.unit_id
             self.trials = alignment.Alignment(tasks=self.tasks).labelled(_columns(source, "trial_attributes"))
+            self._identity = alignment.identity(source)
             self._event = alignment.event_of(source)
             self._sessions: List[str] = alignment.origin(source).get("sessions", [])
             self.times_s: np.ndarray = source.attrs["start_s"] + source.attrs["bin_s"] * np.arange(self.rates_hz.shape[1])
 
     def __fspath__(self) -> str:
+        if self.file.exists():
+            self._open().close()
         return str(self.file)
+
+    def _open(self) -> h5py.File:
+        """Opens the file, unless another conversion has taken its place."""
+        source = h5py.File(self.file, "r")
+        if alignment.identity(source) != self._identity:
+            source.close()
+            raise EntrainError(f"{self.file}: was replaced by another recording since; give each conversion its own target")
+        return source
 
     def __repr__(self) -> str:
         tasks, rows, neurons = self.rates_hz.shape
@@ -79,7 +90,7 @@ class Recording:
         ``bin_s``: the width of the bins; by default, that of the rates. ``session``: the name of a pooled session, for only its trials
         and neurons. :meth:`used_trials` describes the trials.
         """
-        with h5py.File(self.file, "r") as source:
+        with self._open() as source:
             stored_s = float(source.attrs["bin_s"])
             groups = self._groups(source, session)
             parts = [read_counts(group, stored_s * len(self.times_s), stored_s if bin_s is None else bin_s) for group in groups]
@@ -422,8 +433,9 @@ def convert(
             "smooth": arguments.time(smooth), "signals": saved_signals(signals, Path(folder)), **passed,
         }  # fmt: skip
         files = [session_file(session, Path(folder), given, units=cast(Any, units))] if sessions is None else []
-        (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
-    return Recording(target, result.warnings)
+        with command.holding():
+            (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
+            return Recording(target, result.warnings)
 
 
 @takes(FitOptions)
@@ -471,13 +483,14 @@ def compare(
     >>> late = network.perturb(100, shift=("go", 300), spikes="all")
     >>> entrain.compare("my-network", "late-trials.h5", perturbation=late.name)
     """
-    if recording is None:
-        command.run("compare", directory, *command.options(options, joined=True))
-        return mean_rate_scores(Path(directory))
-    simulated = stored.last_simulation(Path(directory)) if options.get("perturbation") is None else None
-    given: Dict[str, object] = {"saved_in": simulated, **options}
-    scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
-    return read_comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
+    with command.holding():
+        if recording is None:
+            command.run("compare", directory, *command.options(options, joined=True))
+            return mean_rate_scores(Path(directory))
+        simulated = stored.last_simulation(Path(directory)) if options.get("perturbation") is None else None
+        given: Dict[str, object] = {"saved_in": simulated, **options}
+        scores = command.follow("compare", directory, os.fspath(recording), *command.options(given, joined=True))
+        return read_comparison(Path(directory), Path(scores[0].folder), scores[0].warnings)
 
 
 def mean_rate_scores(directory: Path) -> Record:

@@ -13,6 +13,7 @@ from .command import EntrainError
 from .document import Document, document_of
 from .identifiers import by_index
 from .intracellular import Intracellular
+from .kept_file import KeptFile
 from .record import Record
 from .spikes import Spikes
 from .tables import read_table
@@ -61,14 +62,14 @@ class TestResults:
         self.task_names = alignment.task_names(self.tasks)
         self.unit_ids: np.ndarray = alignment.unit_ids(self.correlation_mean.shape[1])[self.neurons]
         self._alignment = alignment
-        self._folder = Path(file).parent
+        self._intracellular = KeptFile(Path(file).with_name("intracellular.h5"))
 
     def __repr__(self) -> str:
         return f"{self.trials} trials of {self.tasks} conditions, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
 
     def intracellular(self) -> Intracellular:
-        """The membrane potentials and currents in the trials of the last test, if ``record`` has asked for them."""
-        return Intracellular(self._folder, self._alignment)
+        """The membrane potentials and currents in these trials, if ``record`` has asked for them."""
+        return Intracellular(self._intracellular, self._alignment)
 
     def position(self, neuron: int) -> int:
         """Position of a neuron on the axes with M elements."""
@@ -225,9 +226,15 @@ class PerturbationResults:
         self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
         self._alignment = alignment
         self._file = Path(file)
+        self._spikes, self._intracellular = (KeptFile(self._file.with_suffix("") / name) for name in ("spikes.h5", "intracellular.h5"))
         review = read_json(self._file.with_suffix(".json"))
         self.warnings += review.get("caveats", ())
         self.document: Optional[Document] = document_of(review)
+
+    def _forget_other_files(self, written: Collection[str]) -> None:
+        """Forgets the spikes unless they are among these files of the command. Those of an earlier call may have another seed."""
+        if not any(Path(file).name == self._spikes.path.name for file in written):
+            self._spikes.forget()
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
@@ -242,19 +249,16 @@ class PerturbationResults:
 
     def intracellular(self) -> Intracellular:
         """The membrane potentials and currents in the perturbed trials, if ``record`` has asked for them."""
-        return Intracellular(self._file.with_suffix(""), self._alignment)
+        return Intracellular(self._intracellular, self._alignment)
 
     def spikes(self, hidden: bool = False) -> Spikes:
         """The spikes in the perturbed trials, if ``spikes="all"`` has kept them. ``hidden``: whether hidden neurons are included."""
-        file = self._file.with_suffix("") / "spikes.h5"
-        directory = self._alignment.directory or self._file.parents[1]
-        if not file.is_file():
-            raise EntrainError(f"{file}: there is no such file; repeat the perturbation with spikes='all'")
-        with h5py.File(file, "r") as source:
+        directory, advice = self._alignment.directory or self._file.parents[1], "repeat the perturbation with spikes='all'"
+        with self._spikes.open(advice) as source:
             if _origin(source) != self._origin:
-                raise EntrainError(f"{file}: has other trials or weights than this result; repeat the perturbation with spikes='all'")
-        bin_ms = float(read_json(directory / "param.json").learn_every.removesuffix(" ms"))
-        spikes = Spikes(file, self._alignment, self.edges_ms[-1], bin_ms, hidden)
+                raise EntrainError(f"{self._spikes.path}: has other trials or weights than this result; {advice}")
+            bin_ms = float(read_json(directory / "param.json").learn_every.removesuffix(" ms"))
+            spikes = Spikes(source, self._alignment, self.edges_ms[-1], bin_ms, hidden)
         spikes.effect = self
         return spikes
 

@@ -153,13 +153,13 @@ def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[s
     with scan_request.table_file(name, given, network) as file:
         with saved_perturbation({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, network) as passed:
             command.follow("perturb", directory, *command.options(passed, joined=True))
-    return _read(directory, name)
+            return _read(directory, name, options.get("save_in"))
 
 
-def _read(directory: Path, name: str) -> Scan:
+def _read(directory: Path, name: str, saved_in: Any = None) -> Scan:
     effects, listed = [], []
     for fit, network in scan_request.networks(directory):
-        folder = network / "perturbations"
+        folder = Path(saved_in or network, "perturbations")
         if not (folder / f"{name}-scan.txt").is_file():
             known = ", ".join(sorted(file.name.removesuffix("-scan.txt") for file in folder.glob("*-scan.txt"))) or "there are none"
             raise EntrainError(f"name = {name!r}: must be one of the complete scans in {network}: {known}")

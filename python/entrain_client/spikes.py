@@ -1,6 +1,5 @@
 """The spikes of all neurons in simulated or recorded trials."""
 
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, List, Optional, Tuple
 
 import h5py
@@ -44,25 +43,27 @@ class Spikes:
     the ``condition`` of each trial. Recorded trials also have all their columns, and simulated ones those of ``by``. If the recording has
     another column with one of these three names, it gets the prefix ``recorded_``.
 
+    ``seed``: the one with which :meth:`Experiment.simulate` gives these trials again; None for other trials.
+
     ``effect``: for perturbed trials, the :class:`PerturbationResults` with their verdicts; otherwise None. ``intracellular``: the
     :class:`Intracellular` potentials and currents in the same trials, if ``record`` has asked for them; otherwise None.
     """
 
+    seed: Optional[int] = None
     effect: Any = None
     intracellular: Any = None
 
-    def __init__(self, file: Path, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
-        with h5py.File(file, "r") as source:
-            tasks = source["trials/task"][:]
-            trial = np.repeat(np.arange(len(tasks)), np.diff(source["trials/offsets"][:]))
-            times_ms = source["spikes/network/timestamps"][:] - source["trials/start"][:][trial] - source.attrs["stim_off_ms"]
-            inside = (times_ms > -1000 * TOLERANCE_S) & (times_ms < duration_ms - 1000 * TOLERANCE_S)
-            neurons = int(source.attrs["neurons"]) - (0 if hidden else alignment.hidden)
-            neuron = source["spikes/network/node_ids"][:].astype(int)
-            inside &= neuron < neurons
-            self.neuron: np.ndarray = neuron[inside]
-            self.unit_ids: np.ndarray = alignment.unit_ids(neurons)
-            names = alignment.task_names(int(source.attrs["tasks"]))
+    def __init__(self, source: h5py.File, alignment: Alignment, duration_ms: float, bin_ms: float, hidden: bool = False) -> None:
+        tasks = source["trials/task"][:]
+        trial = np.repeat(np.arange(len(tasks)), np.diff(source["trials/offsets"][:]))
+        times_ms = source["spikes/network/timestamps"][:] - source["trials/start"][:][trial] - source.attrs["stim_off_ms"]
+        inside = (times_ms > -1000 * TOLERANCE_S) & (times_ms < duration_ms - 1000 * TOLERANCE_S)
+        neurons = int(source.attrs["neurons"]) - (0 if hidden else alignment.hidden)
+        neuron = source["spikes/network/node_ids"][:].astype(int)
+        inside &= neuron < neurons
+        self.neuron: np.ndarray = neuron[inside]
+        self.unit_ids: np.ndarray = alignment.unit_ids(neurons)
+        names = alignment.task_names(int(source.attrs["tasks"]))
         self.times_s: np.ndarray = alignment.seconds(times_ms[inside])
         self.trial: np.ndarray = trial[inside]
         self.conditions: List[str] = [names[task] for task in tasks]

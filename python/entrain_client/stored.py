@@ -1,5 +1,6 @@
 """Asks Entrain whether the results in a data directory describe its current network."""
 
+import contextlib
 import functools
 import json
 from pathlib import Path
@@ -67,8 +68,12 @@ def last_comparison(directory: Path) -> Path:
 
 
 def _stamps(directory: Path, *patterns: str) -> Tuple[Tuple[int, int], ...]:
-    files = sorted(file for pattern in patterns for file in directory.glob(pattern))
-    return tuple((found.st_ino, found.st_mtime_ns) for found in (file.stat() for file in files if file.exists()))
+    stamps = []
+    for file in sorted(file for pattern in patterns for file in directory.glob(pattern)):
+        with contextlib.suppress(FileNotFoundError):  # another call may delete it at any time
+            found = file.stat()
+            stamps.append((found.st_ino, found.st_mtime_ns))
+    return tuple(stamps)
 
 
 @functools.lru_cache(maxsize=256)

@@ -1,6 +1,8 @@
 """A call of ``train``, which may or may not be iterated."""
 
+import os
 import sys
+import threading
 from collections import deque
 from contextlib import closing
 from typing import Any, Callable, Deque, Generator, List
@@ -21,6 +23,7 @@ class Training(Generator[Record, None, None]):
         self._loops, self._total, self._failed = loops, total, failed
         self._begun = False
         self._trained: Deque[Record] = deque()
+        self._process, self._starting = os.getpid(), threading.RLock()
 
     def wait(self) -> List[Record]:
         """Trains all remaining loops, and returns those that were not yet iterated."""
@@ -33,9 +36,14 @@ class Training(Generator[Record, None, None]):
         return list(self._trained)
 
     def wait_unless_begun(self) -> None:
-        """As :meth:`wait`, unless somebody iterates the loops."""
-        if not self._begun:
-            self.wait()
+        """As :meth:`wait`, unless somebody iterates the loops. Other threads that call this meanwhile wait, too."""
+        if self._process != os.getpid():
+            if not self._begun:
+                raise EntrainError("train() had not run when this process was forked; call train(...).wait() before you start workers")
+            return
+        with self._starting:
+            if not self._begun:
+                self.wait()
 
     def send(self, value: None) -> Record:
         """Returns the next loop, as ``next`` does. A training is a generator."""
@@ -53,6 +61,8 @@ class Training(Generator[Record, None, None]):
         return f"trained up to loop {self._trained[-1].loop}" if self._trained else "training"
 
     def __del__(self) -> None:
+        if self._process != os.getpid():
+            return
         if sys.is_finalizing():
             if not self._begun and sys.stderr is not None:
                 sys.stderr.write("entrain: train() has not run, because its result was kept, but never used; call train(...).wait()\n")

@@ -75,13 +75,21 @@ class PythonClientIT {
         "ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION, "PYTHONPATH", folder.resolve("python") + ":" + TESTS);
     String output = run(
         environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
-        "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding", "test_signals");
+        "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding", "test_signals",
+        "test_side_by_side.OwnResultsTest");
     assertThat(output).endsWith("OK\n");
   }
 
   @Test
   void shouldPassArgumentsUnchangedAndStopTheEngine() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_process.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldGiveEachCallSideBySideWhatItGivesAlone() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
+    assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "EveryCallTest")).endsWith("OK\n");
   }
 
   @Test

@@ -1,0 +1,49 @@
+"""Files of a result that are read later, when another call may have replaced them."""
+
+import io
+import os
+from pathlib import Path
+from typing import Optional, Tuple
+
+import h5py
+
+from .command import EntrainError
+
+# A larger file is not kept in memory, because it may never be used, and a scan has many.
+_MAX_KEPT_BYTES = 32 << 20
+
+
+class KeptFile:
+    """An HDF5 file as it is now, which may be missing. It never gives the content of a later one."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path.absolute()
+        self._content: Optional[bytes] = None
+        self._version: Optional[Tuple[int, int, int]] = None
+        try:
+            with path.open("rb") as source:
+                found = os.fstat(source.fileno())
+                self._version = _version(found)
+                self._content = source.read() if found.st_size <= _MAX_KEPT_BYTES else None
+        except (FileNotFoundError, NotADirectoryError):
+            pass
+
+    def forget(self) -> None:
+        """Lets the file count as missing."""
+        self._content = self._version = None
+
+    def open(self, advice: str) -> h5py.File:  # noqa: A003
+        """Opens it for reading. ``advice``: what to do if it is missing."""
+        if self._content is not None:
+            return h5py.File(io.BytesIO(self._content), "r")
+        if self._version is None or not self.path.exists():
+            raise EntrainError(f"{self.path}: there is no such file; {advice}")
+        source = h5py.File(self.path, "r")
+        if _version(self.path.stat()) != self._version:
+            source.close()
+            raise EntrainError(f"{self.path}: was replaced by a later call; give each call its own folder with save_in")
+        return source
+
+
+def _version(found: os.stat_result) -> Tuple[int, int, int]:
+    return found.st_ino, found.st_size, found.st_mtime_ns
