@@ -97,7 +97,9 @@ class Engine:
                     print("entrain: stopping after this loop, with a checkpoint; interrupt again to stop at once", file=sys.stderr)
                 with suppress(OSError):
                     self._requests.close()
-                self._answers.read()  # the command could not end if nobody read its output
+                # A command could not end if nobody read its output. Without one, the pipe may stay open in a child of the process.
+                if self.code is None:
+                    self._answers.read()
                 self.process.wait()
         finally:
             self.kill()

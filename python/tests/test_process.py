@@ -6,10 +6,13 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import unittest
 import warnings
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
+from unittest import mock
 
 from entrain_client import command
 
@@ -67,6 +70,20 @@ class ProcessTest(unittest.TestCase):
         with self.assertRaises(command.EntrainError) as refusal:
             command.run("train", self.network, "-n", text)
         self.assertIn(f"'{text}'", str(refusal.exception))
+
+    def test_lets_a_call_wait_for_the_results_that_another_one_holds(self) -> None:
+        waits = threading.Event()
+        with ThreadPoolExecutor(1) as threads, mock.patch("sys.stderr") as stderr:
+            stderr.write.side_effect = lambda text: waits.set() if "is in use by process" in text else None
+            with command.holding():
+                command.run("test", self.network, "--no-plot")
+                first = (self.network / "test.h5").read_bytes()
+                second = threads.submit(command.run, "test", self.network, "--no-plot", "-n", 2)
+                second.add_done_callback(lambda _: waits.set())
+                waits.wait()
+                self.assertEqual((self.network / "test.h5").read_bytes(), first)
+            self.assertEqual(second.result()[0].trials, 2)
+        self.assertEqual(list(self.network.glob(".*lock")), [])
 
     def test_stops_with_a_checkpoint(self) -> None:
         with closing(command.lines("train", self.network, "--until", ENDLESS)) as loops:

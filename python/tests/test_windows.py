@@ -25,7 +25,7 @@ utf16 "ENTRAIN_JAVA_COMMAND=$(cat "$ENTRAIN_LAUNCHER")"
 """
 
 
-class WindowsPopen(subprocess.Popen):  # type: ignore[type-arg]
+class WindowsPopen(subprocess.Popen):
     """Takes a command line as one text."""
 
     def __init__(self, line: str, **options: Any) -> None:
