@@ -43,8 +43,10 @@ import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentCopy;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.ExperimentIdentity;
 import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.StartingCouplingsFile;
 import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.SharedInitialisation;
@@ -91,7 +93,7 @@ public final class CalibrationStage {
   }
 
   private Path draft() {
-    return directory.resolve(FOLDER).resolve("pilot-1");
+    return draftOf(directory);
   }
 
   private Path pilot(int round) {
@@ -130,6 +132,11 @@ public final class CalibrationStage {
     NetworkTraits traits = NetworkTraits.of(storedDraft.directory());
     int loopsPerTask = Math.max(1, Objects.requireNonNull(provenance.pilotRun()).loopsPerTask());
     return FitMethod.of(storedDraft.config()).design(traits, OptionalInt.of(loopsPerTask), overrides);
+  }
+
+  /** The directory in which the draft of a network is stored until its calibration is complete. */
+  public static Path draftOf(Path directory) {
+    return directory.resolve(FOLDER).resolve("pilot-1");
   }
 
   /** Deletes the draft and the pilot runs. */
@@ -197,7 +204,13 @@ public final class CalibrationStage {
         return errors;
       }, fallback);
     }
-    write(result, design.training().toLastLoop(), variability);
+    boolean correctsWeights = design.start().stimulations() && draft.hasStimulations() && draft.model().changePenalty() != null;
+    write(result, design.training().toLastLoop(), files -> {
+      variability.ifPresent(recorded -> recorded.write(files));
+      if (correctsWeights) {
+        StartingCouplingsFile.write(files, draft);
+      }
+    });
   }
 
   /** The same for a network that learns signals, which needs no pilot run. */
@@ -205,10 +218,10 @@ public final class CalibrationStage {
     reporter.advanced("targets of single trials", 0, 1);
     Draft draft = Draft.of(Experiment.read(storedDraft.directory()), TransferFunctions.stored(storedDraft.directory().files()), 0);
     Experiment network = SignalStart.complete(draft, model, FitMethod.of(config()).signalInputs(model));
-    write(new Calibration.Result(network, 0), true, Optional.empty());
+    write(new Calibration.Result(network, 0), true, _ -> {});
   }
 
-  private void write(Calibration.Result result, boolean toLastLoop, Optional<RecordedVariability> variability) {
+  private void write(Calibration.Result result, boolean toLastLoop, Consumer<ExperimentFiles> otherFiles) {
     reporter.advanced("writing the network", 0, 1);
     Provenance provenance = storedDraft.provenance();
     Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
@@ -218,7 +231,7 @@ public final class CalibrationStage {
     // The parameters are read again, so that an edit during the pilot runs is noticed.
     ExperimentCopy.write(draft(), result.network(), openTarget(), files -> {
       ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
-      variability.ifPresent(recorded -> recorded.write(files));
+      otherFiles.accept(files);
     });
     new CheckpointStore(directory, config.digest()).deleteOrphanedFiles();
   }

@@ -2,6 +2,7 @@ package io.entrain.job.sweep;
 
 import io.entrain.config.ConfigException;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.job.InitJob;
 import io.entrain.job.JobContext;
@@ -33,6 +34,7 @@ import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.Rewiring;
+import io.entrain.training.experiment.StartingCouplingsFile;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.InitialCouplings;
 import io.entrain.training.initialisation.WiringOptions;
@@ -88,14 +90,16 @@ public final class SweepJob implements SweepListener {
     if (!ownSources && FitMethod.of(network.config()).hasHiddenPopulation()) {
       provenance = provenance.calibrated(InitJob.plannedCalibration(network.config()));
     }
-    InitOptions options = options(network, provenance, ownSources);
+    Optional<Start> start = ownSources ? start(network) : Optional.empty();
+    InitOptions options = options(network, provenance, ownSources, start);
     SweepFolder folder = SweepFolder.open(directory, provenance);
     combinations.stream().filter(folder::needsLongerLeadIn).forEach(
         each -> reporter
             .warn(each.name() + ": needs a longer lead-in than the fit has chosen, so stim_off is about 1000 ms in this network"));
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
     SweepSteps steps = new SweepStages(
-        reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network));
+        reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network),
+        start.filter(Start::repeatsFallback).isPresent());
     return new Sweep(directory, folder, combinations, new Sweep.Options(request.loops, request.trials, threads, steps), this);
   }
 
@@ -147,8 +151,29 @@ public final class SweepJob implements SweepListener {
     return Objects.equals(given, ProvenanceFile.relativeTo(directory, original).sources());
   }
 
-  /** Variants begin with the couplings of the original, as its calibration has left them. */
-  private InitOptions options(StoredNetwork network, Provenance provenance, boolean ownSources) {
+  /** The couplings with which variants begin. {@code repeatsFallback}: they still have those that the original has given up. */
+  private record Start(InitialCouplings couplings, boolean repeatsFallback) {}
+
+  /** Those of the original as its calibration has left them, but before they were corrected for stimulations; empty if it has none. */
+  private Optional<Start> start(StoredNetwork network) {
+    if (!network.directory().files().keepsRecurrentWeights()) {
+      return Optional.empty();
+    }
+    Experiment calibrated = Experiment.read(network.directory());
+    Optional<Experiment> uncorrected = StartingCouplingsFile.read(network.directory().files(), calibrated);
+    Optional<StoredDesign> design = StoredDesign.read(network);
+    if (uncorrected.isEmpty() && calibrated.hasStimulations() && design.filter(of -> of.design().start().stimulations()).isPresent()) {
+      reporter.warn(
+          Warning.Kind.UNKNOWN_PROVENANCE,
+          network.path() + " has not kept its couplings from before they were corrected for stimulations, so the networks of the sweep "
+              + "have other targets; fit again in a new directory to compare them with the fit.");
+    }
+    boolean gaveUp = design.stream().flatMap(of -> of.outcomes().stream())
+        .anyMatch(outcome -> outcome == CouplingOutcome.SOME_REMOVED || outcome == CouplingOutcome.ALL_REMOVED);
+    return Optional.of(new Start(InitialCouplings.of(uncorrected.orElse(calibrated)), uncorrected.isPresent() && gaveUp));
+  }
+
+  private InitOptions options(StoredNetwork network, Provenance provenance, boolean ownSources, Optional<Start> start) {
     ExperimentDirectory original = network.directory();
     Path directory = original.path();
     InitSources sources = provenance.sources();
@@ -158,8 +183,8 @@ public final class SweepJob implements SweepListener {
               .formatted(directory.resolve(ExperimentFiles.OPTIONS), directory));
     }
     InitOptions options = SourceResolver.resolve(sources);
-    if (ownSources && original.files().keepsRecurrentWeights()) {
-      options = options.with(WiringOptions.of(InitialCouplings.of(Experiment.read(original))));
+    if (start.isPresent()) {
+      options = options.with(WiringOptions.of(start.get().couplings));
     }
     if (ownSources && LearnedRecording.estimatedRates(provenance).isPresent() && !NetworkReleases.hasTodaysMethod(directory)) {
       reporter.warn(

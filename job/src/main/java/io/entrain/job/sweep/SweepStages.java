@@ -2,6 +2,7 @@ package io.entrain.job.sweep;
 
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.RunLock;
+import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.job.CalibrationStage;
@@ -29,10 +30,11 @@ import java.util.Optional;
  * @param options what the networks are initialised with, besides their settings
  * @param variability what trial currents are to reproduce; empty: the networks have none
  * @param overrides those with which the original was fitted
+ * @param givesUpCouplings whether the calibration may do so, as that of the original has
  */
 record SweepStages(
-    JobContext context, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability, DesignOverrides overrides)
-    implements SweepSteps {
+    JobContext context, InitOptions options, Provenance provenance, Optional<RecordedVariability> variability, DesignOverrides overrides,
+    boolean givesUpCouplings) implements SweepSteps {
   private static final TrainingListener SILENT = new TrainingListener() {};
 
   @Override
@@ -47,7 +49,9 @@ record SweepStages(
         if (!calibration.hasDraft()) {
           calibration.writeDraft(own, provenance);
         }
-        calibration.run(calibration.designOfDraft(), null, variability, _ -> {});
+        CouplingFallback fallback =
+            givesUpCouplings ? new CouplingFallback((_, message) -> reporter.warn(Warning.Kind.COUPLINGS, message)) : null;
+        calibration.run(calibration.designOfDraft(), fallback, variability, _ -> {});
         calibration.discard();
         return network;
       }

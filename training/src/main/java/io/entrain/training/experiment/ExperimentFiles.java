@@ -72,7 +72,7 @@ public final class ExperimentFiles {
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, INITIAL, PARAMETERS,
-          NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
+          StartingCouplingsFile.NAME, NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
   static final String GROUP = "wpIndexIn/group";

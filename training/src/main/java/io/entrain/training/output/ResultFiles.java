@@ -32,7 +32,7 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   private static final ResultFiles NONE = new ResultFiles(List.of(), List.of(), List.of());
 
-  /** The files of an initialisation, except those that users edit: it takes over what {@code neurons.csv} and {@code init-set.conf} say. */
+  /** The files of an initialisation, except those that users may edit: {@code neurons.csv} and {@code init-set.conf}. */
   public static final ResultFiles INITIALISATION = NONE
       .file("w0Index.h5", hdf5("w0Index/values")).file("w0Weights.h5", hdf5("w0Weights/values"))
       .file("wpIndexIn.h5", hdf5("wpIndexIn/values")).file("wpWeightIn.h5", hdf5("wpWeightIn/values"))
@@ -40,7 +40,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .file("rates.h5", hdf5("rates")).file("rateX.h5", hdf5("rateX")).file("stimulation.h5", hdf5("stimulation/task"))
       .file("X_trial.h5", hdf5("private")).file("recorded-variability.h5", hdf5("variance")).file("init.h5", hdf5("ns0"))
       .file("param.json", json("FloatPrecision", "Lexc")).file("provenance.json", json("format_version", "program"))
-      .file("signals.h5", hdf5("signals/values")).file("transfer.h5", hdf5("current")).file("init-options.txt", beginning("--[a-z]"));
+      .file("signals.h5", hdf5("signals/values")).file("transfer.h5", hdf5("current")).file("init-options.txt", beginning("--[a-z]"))
+      .file("wpUncorrected.h5", hdf5("wpPenaltyIndex/values"));
 
   public static final ResultFiles ESTIMATION = NONE.file("estimated-rates.h5", FileKind.recording("estimated_rates"));
 
