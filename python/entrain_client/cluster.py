@@ -160,7 +160,7 @@ class Cluster:
     def submit_fit(
         self,
         directory: Union[str, Path],
-        recording: Union[str, "os.PathLike[str]"],
+        recording: Union[str, "os.PathLike[str]", None] = None,
         *,
         priority: int = 0,
         nodes: Optional[int] = None,
@@ -183,7 +183,7 @@ class Cluster:
     def submit_cross_validation(
         self,
         directory: Union[str, Path],
-        recording: Union[str, "os.PathLike[str]"],
+        recording: Union[str, "os.PathLike[str]", None] = None,
         *,
         priority: int = 0,
         nodes: Optional[int] = None,

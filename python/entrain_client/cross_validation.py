@@ -204,18 +204,20 @@ class CrossValidation:
 
 @takes(CrossValidateOptions)
 def cross_validate(
-    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[CrossValidateOptions]"
+    directory: Union[str, "os.PathLike[str]"],
+    recording: Union[str, "os.PathLike[str]", None] = None,
+    **options: "Unpack[CrossValidateOptions]",
 ) -> CrossValidation:
     """Fits a network for each fold of a recording from :func:`convert`, and scores each in its held-out fold.
 
     If it is interrupted, the same call continues it. ``seeds``: the number of consecutive seeds for each fold; the first one is ``seed``,
-    or 1. Other options are those of :func:`fit`, except ``fold``.
+    or 1. ``recording`` and the other options are those of :func:`fit`, except ``fold``.
 
     >>> study = entrain.cross_validate("study", "two-areas.h5")
     >>> study.scores.to_pandas()
     """
     words = command.options(arguments.fit(options, recording), joined=True)
-    (result,) = command.follow("cross-validate", directory, os.fspath(recording), *words)
+    (result,) = command.follow("cross-validate", directory, *([] if recording is None else [os.fspath(recording)]), *words)
     return CrossValidation(directory, result)
 
 

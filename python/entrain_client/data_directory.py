@@ -3,6 +3,7 @@
 import contextlib
 import csv
 import json
+import numbers
 import os
 import secrets
 import tempfile
@@ -48,8 +49,21 @@ class Experiment:
         self.directory = Path(directory)
         self._training: "Optional[weakref.ref[Training]]" = None
         self._failures: List[EntrainError] = []
+        # The parameters that open() was given, until the network is known to have them and no others.
+        self._stated: Mapping[str, object] = {}
 
     def _ready(self) -> Path:
+        """As ``_settled``, and refuses a network that an earlier script has made with parameters that this one does not state."""
+        if self._stated and self.initialised:
+            (shown,) = command.run("param", self.directory)
+            if others := [f"{name} = {each.value}" for name, each in shown.items() if _is_left_over(each, self._stated.get(name))]:
+                raise EntrainError(
+                    f"{self.directory}: was initialised with {', '.join(others)}, unlike the parameters of open(); give these values, "
+                    "call init(), or open the directory without parameters")
+            self._stated = {}
+        return self._settled()
+
+    def _settled(self) -> Path:
         """The directory, after a training that nobody iterates has run. Raises the error of such a training."""
         training = None if self._training is None else self._training()
         if training is not None:
@@ -77,7 +91,7 @@ class Experiment:
     @property
     def initialised(self) -> bool:
         """Whether the network exists. :meth:`init` refuses to replace one that is trained."""
-        return (self._ready() / "param.json").exists()
+        return (self._settled() / "param.json").exists()
 
     # --- commands ---
 
@@ -106,8 +120,9 @@ class Experiment:
 
         Arrays are saved in the data directory, so that :meth:`sweep` can use them.
         """
-        with saved_sources(self._ready(), dict(options, rates=rates, targets=targets)) as passed:
+        with saved_sources(self._settled(), dict(options, rates=rates, targets=targets)) as passed:
             (report,) = command.run("init", self.directory, *command.options(passed))
+        self._stated = {}
         return report
 
     def rewire(
@@ -136,7 +151,7 @@ class Experiment:
 
     def plan(self, tasks: int = 1) -> Record:
         """Estimates memory, disk space and time before :meth:`init`, in bytes and seconds. ``tasks``: the number of conditions."""
-        (estimate,) = command.run("plan", self._ready(), "--tasks", tasks)
+        (estimate,) = command.run("plan", self._settled(), "--tasks", tasks)
         return estimate
 
     def train(
@@ -322,7 +337,7 @@ class Experiment:
                 passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
             effect = PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
-        effect._forget_other_files(shown.files)
+        effect._disown_other_spikes(shown.files)
         return effect
 
     def scan(
@@ -512,6 +527,12 @@ class Experiment:
         if not file.exists():
             raise EntrainError(f"{file}: there is no such file; {advice}")
         return file
+
+
+def _is_left_over(parameter: Record, stated: object) -> bool:
+    """Whether a parameter has its value only from the initialisation, and neither from its default nor from the ``stated`` one."""
+    overridden = parameter.origin.startswith("init-set.conf") and isinstance(stated, numbers.Real) and stated != parameter.value
+    return bool(overridden or parameter.origin.startswith("param.json"))
 
 
 def _given_or_drawn(seed: Optional[int]) -> int:

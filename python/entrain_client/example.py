@@ -1,7 +1,6 @@
 """A recording for a first try."""
 
 import os
-import shutil
 import tempfile
 from pathlib import Path
 from typing import Any, Dict, List, Optional, Tuple, Union
@@ -31,11 +30,12 @@ def example_recording(
     """
     if os.path.exists(target) and os.path.getsize(target) and not _is_example(target):
         raise EntrainError(f"{target}: is no earlier example, and is not replaced; give another file as target")
+    if window is None:
+        with command.holding():
+            command.run("example", os.fspath(target), "--renew")
+            return Recording(target)
     with tempfile.TemporaryDirectory() as folder:
         command.run("example", Path(folder) / "example.h5")
-        if window is None:
-            shutil.copyfile(Path(folder) / "example.h5", target)
-            return Recording(target)
         whole = Recording(Path(folder) / "example.h5")
         spikes = whole.spikes()
     first_s, last_s = spikes.window_s

@@ -20,7 +20,8 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
     """Opens a data directory.
 
     ``parameters`` are written to its ``entrain.conf``: ``open("my-data", Ncells=1000, stim_off="1 s")``. Numbers without a unit have that
-    of the parameter list. A block, such as the equations of ``cell_model``, is a dictionary.
+    of the parameter list. A block, such as the equations of ``cell_model``, is a dictionary. Those that are left out have their defaults;
+    a network that was initialised otherwise is refused when it is used, unless :meth:`Experiment.init` is called first.
 
     A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init`` creates one with
     default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
@@ -34,7 +35,9 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
         _write_parameters(directory / PARAMETERS, parameters)
     elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
         return FittedNetwork.open(directory)
-    return Experiment(directory)
+    network = Experiment(directory)
+    network._stated = parameters
+    return network
 
 
 @takes(ImportOptions)

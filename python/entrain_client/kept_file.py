@@ -28,10 +28,6 @@ class KeptFile:
         except (FileNotFoundError, NotADirectoryError):
             pass
 
-    def forget(self) -> None:
-        """Lets the file count as missing."""
-        self._content = self._version = None
-
     def open(self, advice: str) -> h5py.File:  # noqa: A003
         """Opens it for reading. ``advice``: what to do if it is missing."""
         if self._content is not None:

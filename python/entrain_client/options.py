@@ -31,6 +31,7 @@ class CompareOptions(TypedDict, total=False):
 
 class ConvertOptions(TypedDict, total=False):
     dry_run: Optional[bool]
+    replace: Optional[bool]
     align: Optional[str]
     by: Texts
     keep_trials: Optional[str]
@@ -227,6 +228,7 @@ SWITCHES = {
     "mean_rates",
     "no_couplings",
     "no_plot",
+    "replace",
     "simultaneous",
 }
 NEGATABLE = {

@@ -405,7 +405,8 @@ def convert(
     ``fold_column``: a column with your own folds, in place of ``folds``. ``keep_units``, ``keep_trials``: filter expressions such as
     ``"quality == 'good' and rate > 1"``. ``bin``: width of the bins of the
     PSTHs. ``smooth``: standard deviation of their Gaussian kernel, or a text such as ``"box:50ms"``. ``clock_offset``: what is added to
-    spike times. Other options are those of :func:`inspect` and ``entrain convert``.
+    spike times. ``replace``: whether a different recording may replace one that a trained network has learned. Other options are those of
+    :func:`inspect` and ``entrain convert``.
 
     ``stimulations``: a file, a DataFrame or a mapping of columns that describes optogenetic trials, with ``name``, ``trials``, ``units``,
     ``from`` and ``to``, and perhaps ``direction`` (``"excite"`` or ``"inhibit"``) and ``intensity``.
@@ -440,12 +441,14 @@ def convert(
 
 @takes(FitOptions)
 def fit(
-    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]"], **options: "Unpack[FitOptions]"
+    directory: Union[str, "os.PathLike[str]"], recording: Union[str, "os.PathLike[str]", None] = None, **options: "Unpack[FitOptions]"
 ) -> FittedNetwork:
     """Trains a network on a recording from :func:`convert`, tests it, and compares both.
 
-    If it is interrupted, the same call continues it. ``directory``: where the network is stored. ``recording``: a result of
-    :func:`convert`, or its file. ``seed``: the seed of all random numbers; by default, one is drawn. ``threads``: how many compute; by
+    If it is interrupted, the same call continues it. An option that is left out has its default, and a network that was trained with other
+    options is refused. ``directory``: where the network is stored. ``recording``: a result of :func:`convert`, or its file; without one,
+    the fit goes on with its recorded options, and ``nloops`` can change.
+    ``seed``: the seed of all random numbers; by default, one is drawn. ``threads``: how many compute; by
     default, one for each processor. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the largest number of
     training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal time and
     condition, ``"tiled"``, ``"pulses"``, ``"cues"`` or ``"none"``; with pulses, the network has to generate the activity. ``hidden``: the
@@ -459,8 +462,10 @@ def fit(
     network minus denoised baseline: +0.2 ± 0.6 points
     noise-corrected R² 99.2 % (PSTH baseline 96.5 %, denoised baseline 99.1 %)
     """
-    (result,) = command.follow("fit", directory, os.fspath(recording), *command.options(arguments.fit(options, recording), joined=True))
-    return FittedNetwork(directory, Recording(recording), [warning.message for warning in result.warnings], result)
+    named = [] if recording is None else [os.fspath(recording)]
+    (result,) = command.follow("fit", directory, *named, *command.options(arguments.fit(options, recording), joined=True))
+    learned = Recording(recording or alignment.recording_files(Path(directory))[0])
+    return FittedNetwork(directory, learned, [warning.message for warning in result.warnings], result)
 
 
 @takes(CompareOptions)

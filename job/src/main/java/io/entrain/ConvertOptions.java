@@ -55,6 +55,12 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** Replaces the target by a different recording even if a trained network has learned it. */
+  public ConvertOptions replace() {
+    request.replace = true;
+    return this;
+  }
+
   /** Inputs that differ between trials, each as for {@code entrain convert --signals}. */
   public ConvertOptions signals(String... sources) {
     request.signals = List.of(sources);

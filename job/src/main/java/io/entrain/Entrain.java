@@ -146,11 +146,19 @@ public final class Entrain {
    * continues it.
    *
    * @param directory a new data directory, one with a parameter file, or that of an earlier fit to this recording
-   * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   * @throws ConfigException if an option is invalid, or if the directory was made with other options, also by their defaults
    * @throws FailedFitException if the network explains much less than its baseline
    */
   public static FitResult fit(Path directory, Path recording, FitOptions options) {
-    FitJob.Result result = options.run(directory, recording);
+    return fitted(directory, options.run(directory, recording));
+  }
+
+  /** Goes on with the recording and the options that a fit has recorded. The limit of loops may change, and no other option. */
+  public static FitResult fit(Path directory, FitOptions options) {
+    return fitted(directory, options.run(directory, null));
+  }
+
+  private static FitResult fitted(Path directory, FitJob.Result result) {
     FailedFitException.throwIfFailed(directory, result.warnings());
     return FitResult.of(open(directory), result);
   }
@@ -161,7 +169,7 @@ public final class Entrain {
    *
    * @param directory gets a data directory for each fit
    * @param options those of all fits, without a fold; the seed is 1 by default
-   * @throws ConfigException if an option is invalid, or contradicts what the directory has recorded
+   * @throws ConfigException if an option is invalid, or if the directory was made with other options, also by their defaults
    * @throws FailedFitException if a network explains much less than its baseline; all fits are made first
    */
   public static CrossValidation crossValidate(Path directory, Path recording, FitOptions options) {
@@ -171,6 +179,11 @@ public final class Entrain {
   /** As the other method, with this number of consecutive seeds for each fold. */
   public static CrossValidation crossValidate(Path directory, Path recording, FitOptions options, int seeds) {
     return options.crossValidate(directory, recording, seeds);
+  }
+
+  /** Goes on with the recording and the options that a cross-validation has recorded. The limit of loops may change. */
+  public static CrossValidation crossValidate(Path directory, FitOptions options) {
+    return options.crossValidate(directory, null, null);
   }
 
   /** The same experiment, computed by this number of threads. By default, there are as many as its size makes useful. */

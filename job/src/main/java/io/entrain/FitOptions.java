@@ -109,13 +109,13 @@ public final class FitOptions {
     return this;
   }
 
-  FitJob.Result run(Path directory, Path recording) {
+  FitJob.Result run(Path directory, @Nullable Path recording) {
     FitRequest request = FitRequest.of(directory, recording, OptionGroup.copy(spec));
     ProgressAdapter listener = new ProgressAdapter(progress);
     return listener.train(() -> FitJob.run(request, listener.context(threads)));
   }
 
-  CrossValidation crossValidate(Path directory, Path recording, @Nullable Integer seeds) {
+  CrossValidation crossValidate(Path directory, @Nullable Path recording, @Nullable Integer seeds) {
     CrossValidateRequest request = CrossValidateRequest.of(directory, recording, OptionGroup.copy(spec), seeds);
     ProgressAdapter listener = new ProgressAdapter(progress);
     CrossValidationJob.Result result = listener.train(() -> CrossValidationJob.run(request, listener.context(threads)));

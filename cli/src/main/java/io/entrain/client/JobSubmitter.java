@@ -52,8 +52,11 @@ public final class JobSubmitter {
     Submittable request = job.in(Path.of(""));
     request.check();
     String name = switch (request) {
-      case FitRequest fit -> sender.provideForFit(directory, submission.as(), fit.recording, fit.spec);
-      case CrossValidateRequest all -> sender.provideForFit(directory, submission.as(), all.recording, all.spec());
+      case FitRequest fit when fit.recording != null -> sender.provideForFit(directory, submission.as(), fit.recording, fit.spec);
+      case CrossValidateRequest all when all.recording != null ->
+          sender.provideForFit(directory, submission.as(), all.recording, all.spec());
+      case FitRequest _,CrossValidateRequest _ ->
+          sender.provide(directory, submission.as(), true, local.flatMap(JobSubmitter::learnedRecording).stream().toList());
       case InitRequest _,EmbedRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
       case SweepRequest _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
       default -> sender.provide(directory, submission.as(), request.createsDirectory());

@@ -26,7 +26,7 @@ public final class Checkpoints {
             .filter(selection -> selection.appliesTo(store(directory).list())).map(selection -> new RestorePoint.Loop(selection.loop())));
   }
 
-  /** Refuses the checkpoint that a failed fit has selected, unless the user asks for a checkpoint. */
+  /** Refuses the checkpoint that a failed fit has selected, or a failed embedding has ended with, unless the user asks for a checkpoint. */
   static void requireUsable(Path directory, @Nullable RestorePoint requested) {
     if (requested == null && hasFailed(directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
       chosen(StoredNetwork.in(directory).directory(), null).ifPresent(selected -> {
@@ -35,6 +35,11 @@ public final class Checkpoints {
                 + "all the same, name a checkpoint with `restore`: latest, or loop %s, which the fit has scored")
                 .formatted(directory, selected.text()));
       });
+    }
+    if (requested == null && EmbedJob.hasFailed(directory)) {
+      throw new ConfigException(
+          directory + ": its embedding has failed, because the network explains nothing of the recorded rates. To use it all the same, "
+              + "name a checkpoint with `restore`: latest");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.entrain.comparison.MeanRateScore;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
@@ -18,6 +19,7 @@ import io.entrain.result.Document;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -111,13 +113,14 @@ public final class EmbedJob {
         ResultFiles.COMPARISON, ResultFiles.ANALYSIS);
     Stored stored = initialise();
     ExperimentDirectory opened = ExperimentDirectory.open(directory);
+    int loops = loops(opened);
     Result earlier = stored.result;
-    if (earlier != null && earlier.evaluation != null && isCurrent(earlier.evaluation, opened.loaded().experiment())) {
+    if (earlier != null && earlier.evaluation != null && isCurrent(earlier.evaluation, loops)) {
       earlier.warnings.forEach(reporter::warn);
       return earlier;
     }
     stored.warnings.stream().filter(warning -> !reporter.warnings().contains(warning)).forEach(reporter::warn);
-    TrainJob.Result training = train(opened);
+    TrainJob.Result training = train(opened, loops);
     reporter.report(training);
     if (!training.complete()) {
       return new Result(null, reporter.warnings());
@@ -127,6 +130,13 @@ public final class EmbedJob {
       store(new Stored(stored.sources, stored.network, stored.warnings, result));
       return result;
     }
+  }
+
+  /** Whether a directory has an embedding that has failed, and was not trained since. */
+  static boolean hasFailed(Path directory) {
+    return Json.readExact(directory.resolve(FILE), Stored.class).map(Stored::result)
+        .filter(result -> Warning.first(result.warnings, Warning.Kind.FAILED_FIT).isPresent()).map(Result::evaluation)
+        .map(Evaluation::weights).filter(weights -> newestWeights(directory).equals(Optional.of(weights))).isPresent();
   }
 
   /** Initialises the directory unless it has the network that is asked for. */
@@ -147,34 +157,44 @@ public final class EmbedJob {
   }
 
   private Optional<String> difference(Stored stored, String sources) {
-    ExperimentConfig wanted = ConfigLoader.inspect(directory, initialisation.settings()).experiment();
     if (!stored.sources.equals(sources)) {
       return Optional.of("has other rates, another fold or other synapses");
-    } else if (initialisation.hasOtherBin(wanted)) {
+    } else if (initialisation.hasOtherBin(ConfigLoader.inspect(directory).experiment())) {
       return Optional.of("has another `bin`");
     }
-    String digest = ExperimentDirectory.open(directory).loaded().experiment().digest();
-    return wanted.digest().equals(digest) ? Optional.empty() : Optional.of("has another seed or other parameters");
+    List<String> differences = ConfigLoader.differencesOfNew(directory, initialisation.settings(), directory, true);
+    return differences.isEmpty()
+        ? Optional.empty()
+        : Optional.of("has another seed or other parameters (" + String.join("; ", differences) + ")");
   }
 
-  private boolean isCurrent(Evaluation evaluation, ExperimentConfig config) {
-    if (Objects.requireNonNullElse(request.loops, 0) > evaluation.weights.loop()
-        || !newestWeights(config).equals(Optional.of(evaluation.weights))) {
+  private boolean isCurrent(Evaluation evaluation, int loops) {
+    if (loops != evaluation.weights.loop() || !newestWeights(directory).equals(Optional.of(evaluation.weights))) {
       return false;
     }
     reporter.holdResultsIn(directory);
     return evaluation.trials == request.trials && evaluation.tables.equals(checksums());
   }
 
-  private Optional<WeightsId> newestWeights(ExperimentConfig config) {
-    return new CheckpointStore(directory, config.digest()).list().stream().findFirst().map(WeightsId::of);
+  private static Optional<WeightsId> newestWeights(Path directory) {
+    return Checkpoints.store(ExperimentDirectory.open(directory)).list().stream().findFirst().map(WeightsId::of);
   }
 
-  private TrainJob.Result train(ExperimentDirectory opened) {
-    int conditions = Experiment.read(opened).trainedTasks().size();
+  /** The last loop. Training on to a later one gives the weights of a new embedding, but there is no way back to an earlier one. */
+  private int loops(ExperimentDirectory opened) {
     double trialS = opened.loaded().experiment().time().trainDurationMs() / 1000;
     int perCondition = Math.max(MIN_LOOPS, (int) Math.ceil(EmbedRequest.TRAINED_SECONDS / Math.max(MIN_TRIAL_S, trialS)));
-    int loops = Objects.requireNonNullElse(request.loops, perCondition * conditions);
+    int loops = Objects.requireNonNullElseGet(request.loops, () -> perCondition * Experiment.read(opened).trainedTasks().size());
+    int trained = newestWeights(directory).map(WeightsId::loop).orElse(0);
+    if (trained > loops) {
+      throw new ConfigException(
+          "%s: has a network that was trained for %d loops, not %d; give `nloops` %2$d, or use a new directory"
+              .formatted(directory, trained, loops));
+    }
+    return loops;
+  }
+
+  private TrainJob.Result train(ExperimentDirectory opened, int loops) {
     TrainOptions options = new TrainOptions(loops, loops, false, null, Duration.ofMinutes(TrainOptions.CHECKPOINT_MINUTES), 0);
     return TrainJob.run(new TrainJob.Request(directory, options, true), opened, reporter.context());
   }
@@ -184,21 +204,34 @@ public final class EmbedJob {
     JobContext context = reporter.context();
     TestRequest test = TestRequest.of(directory, request.trials);
     test.spikes = "all";
+    test.restore = new RestorePoint.Latest().text(); // an earlier result of these weights may have failed
     TestJob.run(test, context);
     int binMs = (int) Math.clamp(config.time().trainDurationMs() / 2, 1, CompareRequest.DEFAULT_BIN_MS);
     CompareRatesJob.Result rates = CompareRatesJob.run(directory, binMs, context);
     Optional<CompareJob.Result> heldOut = recording.filter(file -> initialisation.sources.fold != null && file.hasTrials())
         .filter(_ -> request.rows == null).map(file -> CompareJob.run(CompareRequest.of(directory, file.path()), context));
     heldOut.ifPresent(reporter::report);
+    if (explainsNothing(rates)) {
+      reporter.warn(
+          Warning.Kind.FAILED_FIT,
+          "This embedding has failed: the trained neurons explain nothing of the recorded rates. Train longer with `nloops`, or use other "
+              + "parameters in a new directory.");
+    }
     AnalyseRequest analyse = new AnalyseRequest();
     analyse.directories = List.of(directory);
     analyse.trials = request.trials;
+    analyse.restore = test.restore;
     AnalyseJob.Network analysed = AnalyseJob.run(analyse, context.with(new Progress(reporter))).networks().getFirst();
     reporter.report(analysed);
     return new Evaluation(
-        newestWeights(config).orElseThrow(), request.trials, heldOut.map(CompareJob.Result::heldOutFold).orElse(0),
+        newestWeights(directory).orElseThrow(), request.trials, heldOut.map(CompareJob.Result::heldOutFold).orElse(0),
         heldOut.map(compared -> directory.relativize(compared.folder())).orElse(null), checksums(),
         Json.of(EmbedDocument.of(rates, heldOut, analysed, reporter.warnings())));
+  }
+
+  /** Whether in no condition the trained neurons are closer to the rates than constant ones would be. */
+  private static boolean explainsNothing(CompareRatesJob.Result rates) {
+    return rates.scores().stream().mapToDouble(MeanRateScore::explained).filter(Double::isFinite).max().orElse(1) <= 0;
   }
 
   /** Drops the warnings of an analysis. They are about its weights, which are no part of this result. */

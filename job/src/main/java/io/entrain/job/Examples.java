@@ -1,12 +1,16 @@
 package io.entrain.job;
 
+import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigTemplate;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.recordings.conversion.ExampleSession;
 import io.entrain.result.provenance.Release;
 import io.entrain.training.checkpoint.Checkpoint;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.output.OutputCheck;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -50,5 +54,23 @@ public final class Examples {
     }
     Directories.create(Directories.of(file));
     ExampleSession.write(file, Release.signature());
+  }
+
+  /**
+   * Writes the synthetic recording to a file, which may have a converted recording.
+   *
+   * @throws ConfigException if it has anything else, or another recording that a trained network has learned
+   */
+  public static void renewRecording(Path file) {
+    OutputCheck.PLAIN.require(file, ResultFiles.RECORDING);
+    Path draft = file.resolveSibling("." + file.getFileName() + ".example");
+    Directories.remove(draft); // that of a killed process
+    try {
+      writeRecording(draft);
+      RecordingUsers.requireNone(file, new RecordingFile(draft).session(), "give another file");
+      AtomicFile.copy(draft, file);
+    } finally {
+      Directories.remove(draft);
+    }
   }
 }

@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.Parameter;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
@@ -77,9 +76,6 @@ public final class InitJob {
    */
   public record ParametersCreated(Path file, String description, List<String> events) implements JobEvent {}
 
-  /** These parameters, which an earlier initialisation was given, still take the place of those in {@code entrain.conf}. */
-  public record SettingsKept(Path file, List<Parameter> parameters) implements JobEvent {}
-
   private final InitRequest request;
   private final Reporter reporter;
   /** The method that is asked for. Parameters that exist already may have another one. */
@@ -109,10 +105,19 @@ public final class InitJob {
 
   public static Result run(InitRequest request, JobContext context) {
     request.check();
-    return context.run(reporter -> new InitJob(request, reporter).run());
+    GivenSettings.requireNoCopy(request.directory);
+    return context.run(reporter -> {
+      InitJob job = new InitJob(request, reporter);
+      Result result = ChosenParameters.areReplaceableIn(request.directory)
+          ? ChosenParameters.without(request.directory, job::run)
+          : job.run(Files.exists(request.directory.resolve(ConfigLoader.FILE_NAME)));
+      job.recording.ifPresent(learned -> RecordingUsers.add(request.directory, learned.path(), reporter));
+      return result;
+    });
   }
 
-  private Result run() {
+  /** {@code hasFile}: whether the user has a parameter file. */
+  private Result run(boolean hasFile) {
     Path directory = request.directory;
     Double bin = request.binS;
     if (bin != null) {
@@ -122,11 +127,10 @@ public final class InitJob {
       refuseBin(request.sources.neuronMap != null, "cannot be combined with `neuron_map`, because each column becomes a neuron");
     }
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
-    boolean hasFile = Files.exists(parameters);
     SourceResolver.requireSupported(request.sources, method);
     reporter.outputs().reading(request.sources.files()).advising("give another directory").require(directory, ResultFiles.INITIALISATION);
     CheckpointStore.requireOwnData(directory);
-    if (!hasFile) {
+    if (!Files.exists(parameters)) {
       request.settings().requireKnownKeys(directory);
       NewParameterFile.requireEmpty(directory, NewParameterFile.filesOfNewJob(request.sources.files()));
     }
@@ -161,6 +165,7 @@ public final class InitJob {
       return NewParameterFile.prefixing(request.directory, chosen, work);
     }
     NewParameterFile.write(request.directory, chosen);
+    ChosenParameters.remember(request.directory, chosen);
     return work.get();
   }
 
@@ -168,18 +173,13 @@ public final class InitJob {
     Path directory = request.directory;
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
     Double bin = request.binS;
-    LoadedConfig loaded = ConfigLoader.inspect(directory, request.settings());
+    LoadedConfig loaded = ConfigLoader.inspectForInitialisation(directory, request.settings());
     double learnEveryMs = loaded.experiment().time().learnEveryMs();
     if (bin != null) {
       refuseBin(
           request.hasOtherBin(loaded.experiment()),
           "is %s ms, but learn_every is %s ms; delete %s to have its parameters chosen for the rates"
               .formatted(AttributeTable.cell(1000 * bin), AttributeTable.cell(learnEveryMs), parameters));
-    }
-    List<Parameter> kept =
-        loaded.parameters().stream().filter(parameter -> parameter.origin().startsWith(GivenSettings.FILE_NAME)).toList();
-    if (!kept.isEmpty()) {
-      reporter.report(new SettingsKept(directory.resolve(GivenSettings.FILE_NAME), kept));
     }
     InitOptions complete = couplings.map(recorded -> withCouplings(recorded, loaded.experiment())).orElse(options);
     Provenance.Recording learned = recording.map(file -> new Provenance.Recording(file.path(), file.sha256())).orElse(null);
@@ -198,7 +198,7 @@ public final class InitJob {
     if (!hasParameters) {
       refuseBin(
           request.binS == null && recording.isEmpty(), "is needed with " + inputs + ": give the time between two rows of the rates");
-    } else if (!method.recognises(ConfigLoader.inspect(request.directory, request.settings()).experiment())) {
+    } else if (!method.recognises(ConfigLoader.inspectForInitialisation(request.directory, request.settings()).experiment())) {
       throw new ConfigException(inputs + ": " + request.directory + " has the parameters for other inputs; use a new directory");
     }
   }

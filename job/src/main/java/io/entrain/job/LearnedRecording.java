@@ -150,7 +150,7 @@ public final class LearnedRecording {
   public static void requireFold(Path directory, OptionalInt heldOut, @Nullable Integer requested) {
     if (requested != null && heldOut.isPresent() && heldOut.getAsInt() != requested) {
       throw new ConfigException(
-          "`fold` %d: the network in %s %s; leave this option out, or use a new directory".formatted(
+          "`fold` %d: the network in %s %s; give that fold, or use a new directory".formatted(
               requested, directory,
               heldOut.getAsInt() == 0 ? "has learned the trials of all folds" : "was made with fold " + heldOut.getAsInt() + " held out"));
     }

@@ -53,10 +53,13 @@ public final class NewParameterFile {
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
-    write(directory, text + own.map(lines -> "\n# The following settings take the place of those above.\n" + lines).orElse(""));
+    String chosen = own.orElse("").isEmpty() ? text : text + "\n# The following settings take the place of those above.\n";
+    write(directory, chosen + own.orElse(""));
+    ChosenParameters.remember(directory, chosen);
     try {
       return work.get();
     } catch (ConfigException e) {
+      ChosenParameters.forget(directory);
       own.ifPresentOrElse(
           lines -> AtomicFile.writeText(file, lines),
           () -> Stream.of("seed.conf", "run.lock", ProvenanceFile.ESTIMATED_RATES, ConfigLoader.FILE_NAME).map(directory::resolve)

@@ -38,6 +38,9 @@ public final class ConvertRequest extends Request {
   @Option(names = "--dry-run", description = "Only show what would be kept and dropped, and why.")
   public boolean dryRun;
 
+  @Option(names = "--replace", description = "Replace OUT by a different recording even if a trained network has learned it.")
+  public boolean replace;
+
   @Section("Trials and units")
   @Option(
       names = "--align",

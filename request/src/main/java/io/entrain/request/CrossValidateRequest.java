@@ -24,14 +24,16 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain cross-validate my-study session.h5",
       "  entrain cross-validate my-study session.h5 --seeds 3",
-      "If it is interrupted, run the command again to continue. Options that you leave out keep their values."
+      "If it is interrupted, run the command again to continue. Without RECORDING, it goes on with the recorded options."
     })
 public final class CrossValidateRequest extends Submittable {
   /** The seed of the first fit of each fold, unless the options or the parameters have one. */
   public static final long DEFAULT_SEED = 1;
 
-  @Parameters(index = "1", paramLabel = "RECORDING", description = "Recorded activity, in a file that 'entrain convert --folds' wrote.")
-  public Path recording;
+  @Parameters(
+      index = "1", arity = "0..1", paramLabel = "RECORDING",
+      description = "Recorded activity, in a file that 'entrain convert --folds' wrote.")
+  public @Nullable Path recording;
 
   @Mixin
   @JsonUnwrapped
@@ -45,7 +47,7 @@ public final class CrossValidateRequest extends Submittable {
       description = "Fit each fold with N consecutive seeds (default: 1).")
   public @Nullable Integer seeds;
 
-  public static CrossValidateRequest of(Path directory, Path recording, FitChoices choices, @Nullable Integer seeds) {
+  public static CrossValidateRequest of(Path directory, @Nullable Path recording, FitChoices choices, @Nullable Integer seeds) {
     CrossValidateRequest request = new CrossValidateRequest();
     request.directory = directory;
     request.recording = recording;

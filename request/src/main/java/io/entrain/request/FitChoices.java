@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * The options that a fit and a cross-validation have in common. They have no defaults here: what is null, empty or false has the value
- * that the data directory has recorded, and only otherwise its default.
+ * The options that a fit and a cross-validation have in common. They have no defaults here: what is null, empty or false has its
+ * default if the request names a recording, and otherwise the value that the data directory has recorded.
  */
 public sealed class FitChoices extends OptionGroup permits FitSpec {
   public static final String DEFAULT_INPUTS = "tiled";
@@ -63,7 +63,7 @@ public sealed class FitChoices extends OptionGroup permits FitSpec {
 
   /** It is never stored. */
   @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-  @Option(names = "--couplings", description = "The opposite of --no-couplings (default, unless the directory has recorded that option).")
+  @Option(names = "--couplings", description = "The opposite of --no-couplings (default, if RECORDING is named).")
   public boolean couplings;
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -2,6 +2,7 @@ package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,9 +13,9 @@ import picocli.CommandLine.Parameters;
     name = "fit",
     description = {
       "Train a network on a recording, and score it on held-out trials.",
-      "DIR is created, or has your own parameter file entrain.conf. It records the options: those that you leave out later keep their "
-          + "values, -n until the fit is complete. Once the network is trained, other values are refused.",
-      "If it is interrupted, run the command again to continue."
+      "DIR is created, or has your own parameter file entrain.conf. Once its network is trained, other options are refused, also if "
+          + "they are left out. If the fit is interrupted, run the command again to continue.",
+      "Without RECORDING, it goes on with the recording and the options that DIR has recorded; only then can -n change."
     },
     exitCodeList = {Request.INTERRUPTED_HELP, Request.ENDED_EARLY_HELP},
     footer = {
@@ -23,8 +24,9 @@ import picocli.CommandLine.Parameters;
       "  entrain fit generated session.h5 --inputs pulses"
     })
 public final class FitRequest extends Submittable {
-  @Parameters(index = "1", paramLabel = "RECORDING", description = "Recorded activity, in a file that 'entrain convert' wrote.")
-  public Path recording;
+  @Parameters(
+      index = "1", arity = "0..1", paramLabel = "RECORDING", description = "Recorded activity, in a file that 'entrain convert' wrote.")
+  public @Nullable Path recording;
 
   @Mixin
   @JsonUnwrapped
@@ -33,7 +35,7 @@ public final class FitRequest extends Submittable {
   @Option(names = "--format", paramLabel = "F", description = FORMAT_HELP)
   public String format = DEFAULT_FORMAT;
 
-  public static FitRequest of(Path directory, Path recording, FitSpec spec) {
+  public static FitRequest of(Path directory, @Nullable Path recording, FitSpec spec) {
     FitRequest request = new FitRequest();
     request.directory = directory;
     request.recording = recording;

@@ -5,8 +5,6 @@ import io.entrain.cli.plot.FigureFiles;
 import io.entrain.cli.plot.Format;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.supervisor.ActorTrainer;
-import io.entrain.config.Parameter;
-import io.entrain.config.expression.ValueText;
 import io.entrain.files.HeldResults;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,9 +175,6 @@ public class JobConsole implements JobListener, AutoCloseable {
         events.forEach(line -> screen.text(Screen.withFlags(line)));
         endStep();
       }
-      case InitJob.SettingsKept(Path file, List<Parameter> parameters) -> screen.line(
-          parameters.stream().map(parameter -> parameter.key() + " = " + ValueText.withUnit(parameter.value(), parameter.unit()))
-              .collect(Collectors.joining(", ", "set by an earlier init: ", " (" + file + ")")));
       case InitJob.Result result -> print(result.report());
       default -> throw new IllegalArgumentException("this command does not expect " + event.getClass());
     }

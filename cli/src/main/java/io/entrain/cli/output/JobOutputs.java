@@ -70,7 +70,8 @@ public final class JobOutputs implements JobOutput.Provider {
       return switch (result) {
         case FitJob.Result fit -> exitCode(((FitRequest) request).directory, fit.evaluation().isPresent(), fit.warnings());
         case CrossValidationJob.Result study -> exitCode(((CrossValidateRequest) request).directory, study.complete(), study.warnings());
-        case EmbedJob.Result embedded -> embedded.evaluation() == null ? ExitCode.INTERRUPTED : ExitCode.OK;
+        case EmbedJob.Result embedded ->
+            exitCode(((EmbedRequest) request).directory, embedded.evaluation() != null, embedded.warnings());
         case SweepJob.Result sweep -> SweepOutput.exitCode(sweep);
         default -> ExitCode.OK;
       };

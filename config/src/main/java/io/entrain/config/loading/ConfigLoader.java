@@ -1,6 +1,7 @@
 package io.entrain.config.loading;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.entrain.config.ConfigException;
 import io.entrain.config.DatasetReference;
 import io.entrain.config.expression.ValueException;
@@ -8,6 +9,8 @@ import io.entrain.config.parsing.ParameterFile;
 import io.entrain.files.Directories;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -44,15 +47,43 @@ public final class ConfigLoader {
    * Reads the parameters for a new initialisation: what {@code entrain.conf} leaves open has its default, also if the directory is already
    * initialised. If there is no seed, draws one.
    *
-   * @param given settings besides {@code entrain.conf}, which the initialisation keeps
+   * @param given settings besides {@code entrain.conf}, which the initialisation keeps in place of those of an earlier one
    * @throws ConfigException as {@link #loadOrDrawSeed}
    */
   public static LoadedConfig loadForInitialisation(Path directory, GivenSettings given) {
     Path base = base(directory);
-    Config besides = given.over(GivenSettings.kept(base), base);
+    Config besides = given.over(ConfigFactory.empty(), base);
     return ParameterReading.ofNewNetwork(read(directory, besides), base)
         .load(() -> Seed.drawn(OptionalLong.of(new SeedFile(base).readOrDraw())))
         .withGiven(GivenSettings.text(besides));
+  }
+
+  /** As {@link #loadForInitialisation}, but draws no seed. Without one, the experiment has seed 0 and must not be simulated. */
+  public static LoadedConfig inspectForInitialisation(Path directory, GivenSettings given) {
+    Path base = base(directory);
+    return ParameterReading.ofNewNetwork(read(directory, given.over(ConfigFactory.empty(), base)), base).load(seed(base, SeedFile::read));
+  }
+
+  /**
+   * How a new initialisation with these settings would differ from the one that a network has, with a text for each parameter. If no seed
+   * is named, any is right.
+   *
+   * @param directory has the parameter file; usually the network
+   * @param chosen whether this file was chosen for the earlier settings, so that it would be another one without any of them
+   * @throws ConfigException as {@link #load}
+   */
+  public static List<String> differencesOfNew(Path directory, GivenSettings given, Path network, boolean chosen) {
+    Path base = base(directory);
+    Config besides = given.over(ConfigFactory.empty(), base);
+    ParameterReading reading = ParameterReading.ofNewNetwork(read(directory, besides), base);
+    List<String> differences = ParameterSnapshot.in(network)
+        .map(initial -> initial.differences(reading.load(() -> initial.seed().orElseGet(seed(base, SeedFile::read))).parameters()))
+        .orElse(List.of());
+    return !differences.isEmpty() || !chosen
+        ? differences
+        : GivenSettings.kept(base(network)).entrySet().stream().map(Map.Entry::getKey)
+            .filter(key -> !key.equals(Seed.KEY) && !besides.hasPath(key)).sorted().map(key -> key + " was set and is now left out")
+            .toList();
   }
 
   /**
@@ -92,7 +123,7 @@ public final class ConfigLoader {
 
   /** The settings of a new initialisation, which are not checked. The parameter file need not exist. */
   static Config forInitialisation(Path base, GivenSettings given) {
-    Config besides = given.over(GivenSettings.kept(base), base);
+    Config besides = given.over(ConfigFactory.empty(), base);
     return Files.exists(base.resolve(FILE_NAME)) ? read(base, besides) : besides;
   }
 
@@ -139,7 +170,7 @@ public final class ConfigLoader {
    */
   public static LoadedConfig preview(String text, GivenSettings given, Path directory) {
     Path base = base(directory);
-    Config settings = given.over(GivenSettings.kept(base), base).withFallback(ParameterFile.parse(text, "chosen for the recording", base));
+    Config settings = given.over(ConfigFactory.empty(), base).withFallback(ParameterFile.parse(text, "chosen for the recording", base));
     return ParameterReading.ofNewNetwork(settings, base).load(() -> Seed.drawn(OptionalLong.empty()));
   }
 

@@ -65,6 +65,24 @@ public record GivenSettings(String source, List<String> lines) {
     problems.throwIfAny();
   }
 
+  /**
+   * Refuses a directory into which this file was copied, because its first initialisation would ignore it.
+   *
+   * @throws ConfigException if it has the file, but no initialisation
+   */
+  public static void requireNoCopy(Path directory) {
+    if (Files.exists(directory.resolve(FILE_NAME)) && ParameterSnapshot.in(directory).isEmpty()) {
+      throw new ConfigException(
+          "%s: only records what an initialisation was given; move its lines to the end of %s, and delete it"
+              .formatted(directory.resolve(FILE_NAME), ConfigLoader.FILE_NAME));
+    }
+  }
+
+  /** The lines that the last initialisation of a directory has kept. */
+  public static List<String> keptLines(Path directory) {
+    return lines(kept(directory)).lines().toList();
+  }
+
   /** The settings that the last initialisation of a directory has kept. */
   static Config kept(Path directory) {
     AtomicFileSet.finish(directory, ParameterSnapshot.FILE_SET);

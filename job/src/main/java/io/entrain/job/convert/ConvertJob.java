@@ -8,6 +8,7 @@ import io.entrain.files.HeldResults;
 import io.entrain.files.SpillFile;
 import io.entrain.fit.coupling.CouplingEstimator;
 import io.entrain.job.JobContext;
+import io.entrain.job.RecordingUsers;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.recordings.SmoothingKernel;
@@ -126,6 +127,9 @@ public final class ConvertJob {
     if (target != null) {
       reporter.advanced("writing", 0, 1);
       reporter.hold(List.of(HeldResults.Name.of(target)));
+      if (!request.replace) {
+        RecordingUsers.requireNone(target, conversion.result().description(), "give another file, or `replace` to replace it all the same");
+      }
       conversion.result().write(target);
       RecordingNotes.of(conversion.result(), target, CouplingEstimator::whyTooCoarse).forEach(note);
     }

@@ -15,9 +15,11 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitChoices;
 import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.Provenance;
+import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.StoredDesign;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.experiment.Experiment;
@@ -25,18 +27,22 @@ import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a request may continue a fit or a cross-validation that is trained. Only the limit of loops and the number of seeds may
- * change. Resolved values are compared, so it does not matter how an option is written, or whether a default is named. This class writes
- * nothing; its caller holds the lock of the directory.
+ * Decides whether a request may continue a fit or a cross-validation that is trained. No option may contradict a recorded one, except the
+ * limit of loops and the number of seeds. A request that names its recording must also {@linkplain #requireAsNew give what it would give in
+ * a new directory}. Resolved values are compared, so it does not matter how an option is written, or whether a default is named. This class
+ * writes nothing; its caller holds the lock of the directory.
  *
  * @param recording the file that the request names
  * @param given the options of the request
@@ -108,6 +114,66 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     }
   }
 
+  /**
+   * Refuses a network that was made with other options than these, where what they leave out has its default.
+   *
+   * @param parameters the directory with the parameter file of the request
+   * @param wanted the options for this network, with its fold
+   */
+  void requireAsNew(Path network, Path parameters, FitSpec wanted) {
+    Provenance provenance = ProvenanceFile.read(network);
+    Optional<FitPlan> plan = FitPlan.read(network).filter(_ -> provenance.fit() != null);
+    boolean chosen = plan.filter(FitPlan::hasChosenParameters).isPresent();
+    FitSpec spec = wanted.over(new FitSpec());
+    List<String> differences = new ArrayList<>();
+    LearnedRecording.heldOutFold(provenance).ifPresent(fold -> addDifference("fold", fold, wanted.fold, differences));
+    FitSpec recorded = provenance.fit();
+    if (recorded != null) {
+      Inputs inputs = RecordedNetwork.inputs(ConfigLoader.inspect(network).experiment());
+      FitSpec now = chosen ? spec : spec.withInputs(inputs);
+      Map<String, String> after = fixedOptions(TrialSignals.areIn(recording.session()) ? now.forSignals(wanted) : now);
+      fixedOptions(recorded.withInputs(inputs)).forEach((name, before) -> {
+        if (!Set.of("fold", "hidden", "variability").contains(name)) {
+          addDifference(name, before, after.get(name), differences);
+        }
+      });
+      if (chosen && spec.hidden == null) {
+        addDifference("hidden", recorded.hidden, null, differences);
+      }
+      if (!TrialSignals.areIn(recording.session())) {
+        addDifference("variability", recorded.withInputs(inputs).hasVariability(), spec.withInputs(inputs).hasVariability(), differences);
+      }
+      addLoops(recorded.loops, plan.isPresent() ? plan.get().spec().loops : recorded.loops, differences);
+    }
+    if (differences.isEmpty()) {
+      differences.addAll(ConfigLoader.differencesOfNew(parameters, spec.settings(), network, chosen));
+    }
+    if (!differences.isEmpty()) {
+      throw new ConfigException(
+          "%s was made otherwise: %s; leave out the recording to go on with the recorded options, or use a new directory"
+              .formatted(subject(), String.join("; ", differences)));
+    }
+  }
+
+  /** The targets are calibrated for the limit with which a fit begins. */
+  private void addLoops(@Nullable Integer first, @Nullable Integer last, List<String> differences) {
+    if (Objects.equals(first, last)) {
+      addDifference("nloops", first, given.loops, differences);
+    } else {
+      differences.add("`nloops` was %s, and was then changed to %s".formatted(text(first), text(last)));
+    }
+  }
+
+  private static void addDifference(String option, @Nullable Object before, @Nullable Object now, List<String> differences) {
+    if (!Objects.equals(before, now)) {
+      differences.add("`%s` was %s and is now %s".formatted(option, text(before), text(now)));
+    }
+  }
+
+  private static String text(@Nullable Object value) {
+    return Objects.toString(value, "left out");
+  }
+
   /** Returns the inputs that these parameters have, and refuses a request for others. */
   Inputs requireInputs(ExperimentConfig config) {
     Inputs inputs = RecordedNetwork.inputs(config);
@@ -125,7 +191,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     Integer hidden = spec.hidden;
     if (hidden != null && hidden != RecordedUnits.of(config).hiddenCount()) {
       throw new ConfigException(
-          "`hidden` %d: the parameters of %s have Ni = %d hidden neurons; leave the option out, or use a new directory"
+          "`hidden` %d: the parameters of %s have Ni = %d hidden neurons; give this number, or use a new directory"
               .formatted(hidden, directory, RecordedUnits.of(config).hiddenCount()));
     }
   }
@@ -166,7 +232,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
   }
 
   private ConfigException refusal(String option, String reason) {
-    return new ConfigException("%s: %s %s; leave the option out, or use a new directory".formatted(option, subject(), reason));
+    return new ConfigException("%s: %s %s; give the options that it has, or use a new directory".formatted(option, subject(), reason));
   }
 
   private String subject() {

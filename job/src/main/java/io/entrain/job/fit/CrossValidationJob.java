@@ -144,7 +144,7 @@ public final class CrossValidationJob {
     this.overrides = overrides;
     this.reporter = reporter;
     directory = request.directory;
-    recording = new RecordingFile(request.recording);
+    recording = FitDirectory.recording(directory, request.recording);
   }
 
   public static Result run(CrossValidateRequest request, JobContext context) {
@@ -154,7 +154,6 @@ public final class CrossValidationJob {
   /** {@code overrides}: as in a single fit. */
   static Result run(CrossValidateRequest request, DesignOverrides overrides, JobContext context) {
     request.check();
-    FitJob.requireOrder(request.directory, request.recording);
     return context.run(reporter -> new CrossValidationJob(request, overrides, reporter).run());
   }
 
@@ -165,10 +164,10 @@ public final class CrossValidationJob {
     }
     Session session = recording.session();
     if (LearnedRecording.folds(session) < 2 || !recording.hasTrials()) {
-      throw new ConfigException(request.recording + ": has no trials in folds; convert it with `folds` 5");
+      throw new ConfigException(recording.path() + ": has no trials in folds; convert it with `folds` 5");
     }
     request.spec().settings().requireKnownKeys(directory);
-    FitDirectory.requireNoOtherFiles(directory, request.recording, file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
+    FitDirectory.requireNoOtherFiles(directory, recording.path(), file -> DirectoryIdentity.of(file) instanceof DirectoryIdentity.Fit);
     return FitDirectory.lockedForTasks(directory, reporter, work -> run(work, session));
   }
 
@@ -179,12 +178,12 @@ public final class CrossValidationJob {
     }
     Optional<CrossValidationPlan> earlier = CrossValidationPlan.read(directory);
     CrossValidationPlan plan = plan(earlier, session);
-    OutputCheck check = reporter.outputs().reading(List.of(request.recording));
+    OutputCheck check = reporter.outputs().reading(List.of(recording.path()));
     check.require(directory, ResultFiles.CROSS_VALIDATION);
     for (Fit fit : plan.fits(directory)) {
       if (outcome(fit, plan).isEmpty()) {
         check.require(fit.directory(), ResultFiles.FOLD);
-        FitDirectory.requireOwnFiles(fit.directory(), request.recording, check);
+        FitDirectory.requireOwnFiles(fit.directory(), recording.path(), check);
       }
     }
     plan.write(directory);
@@ -197,7 +196,7 @@ public final class CrossValidationJob {
     try {
       return complete(plan);
     } catch (ConfigException e) {
-      if (plan.trainedFits(directory).isEmpty()) { // otherwise a wrong option would be kept when the user leaves it out
+      if (plan.trainedFits(directory).isEmpty()) { // otherwise a request without a recording would go on with a wrong option
         plan.fits(directory).stream().filter(refit -> !stored.contains(refit)).map(Fit::directory).forEach(Directories::remove);
         earlier.ifPresentOrElse(kept -> kept.write(directory), () -> Directories.remove(directory.resolve(CrossValidationPlan.FILE)));
       }
@@ -207,7 +206,7 @@ public final class CrossValidationJob {
 
   private Started started(CrossValidationPlan plan) {
     Session session = recording.session();
-    return new Started(new FitJob.Started(session, TrialEvents.describe(request.recording, session)), plan.folds(), plan.seeds());
+    return new Started(new FitJob.Started(session, TrialEvents.describe(recording.path(), session)), plan.folds(), plan.seeds());
   }
 
   /** Makes the fits that are missing, and writes the tables. */
@@ -228,12 +227,13 @@ public final class CrossValidationJob {
 
   private CrossValidationPlan plan(Optional<CrossValidationPlan> earlier, Session session) {
     int folds = LearnedRecording.folds(session);
-    FitSpec given = request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(new FitSpec()));
+    Optional<CrossValidationPlan> continued = earlier.filter(_ -> request.recording == null);
+    FitSpec given = request.spec().over(continued.map(CrossValidationPlan::spec).orElse(new FitSpec()));
     if (!hasParameters()) {
       request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs, RecordedNetwork.Inputs.parse(FitChoices.DEFAULT_INPUTS)));
     }
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED));
-    int seeds = Objects.requireNonNullElse(request.seeds, earlier.map(CrossValidationPlan::seeds).orElse(1));
+    int seeds = Objects.requireNonNullElse(request.seeds, continued.map(CrossValidationPlan::seeds).orElse(1));
     if ((long) folds * seeds > MAX_FITS) {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
     }
@@ -243,8 +243,14 @@ public final class CrossValidationJob {
     if (stored.trainedFits(directory).isEmpty()) {
       return plan;
     }
-    new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), overrides, reporter)
-        .requireSameStudy(stored, plan);
+    Continuation continuation = new Continuation(new DirectoryIdentity.Study(directory), recording, request.spec(), overrides, reporter);
+    continuation.requireSameStudy(stored, plan);
+    if (request.recording != null) {
+      for (Fit fit : stored.trainedFits(directory)) {
+        FitSpec wanted = request.spec().withFold(fit.fold()).withSeed(fit.seed());
+        continuation.requireAsNew(fit.directory(), hasParameters() ? directory : fit.directory(), wanted);
+      }
+    }
     // A setting that changes nothing in the trained fits may still matter for the others.
     List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set : spec.set;
     return new CrossValidationPlan(stored.spec().withLoops(spec.loops).withSettings(settings), folds, seeds, stored.recording(), design);
@@ -301,7 +307,7 @@ public final class CrossValidationJob {
 
   /** The number of fits that the threads and the heap allow at the same time. A fixed number of GPUs takes one after the other. */
   private int sideBySide() {
-    long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * request.recording.toFile().length();
+    long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * recording.path().toFile().length();
     JobContext context = reporter.context();
     return context.insistsOnGpus() ? 1 : Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism());
   }
@@ -317,7 +323,8 @@ public final class CrossValidationJob {
       }
       spec = spec.withSettings(base.inCopy(given).lines());
     }
-    FitRequest single = FitRequest.of(fit.directory(), request.recording, spec);
+    // The options of a trained fit were checked with the plan.
+    FitRequest single = FitRequest.of(fit.directory(), DirectoryIdentity.of(fit.directory()).isTrained() ? null : recording.path(), spec);
     FitJob.Result result = FitJob.run(single, plan.designOverrides(), recording, task.estimates, context);
     if (result.evaluation().isPresent()) {
       FoldOutcome outcome = FoldOutcome.store(fit, result);

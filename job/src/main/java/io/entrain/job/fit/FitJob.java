@@ -2,7 +2,6 @@ package io.entrain.job.fit;
 
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.RecordingFile;
-import io.entrain.config.ConfigException;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
@@ -15,6 +14,7 @@ import io.entrain.job.DividedWork;
 import io.entrain.job.FitVerdict;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
+import io.entrain.job.RecordingUsers;
 import io.entrain.job.Reporter;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
@@ -27,7 +27,6 @@ import io.entrain.result.Document;
 import io.entrain.result.provenance.StoredDesign;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.experiment.ExperimentDirectory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +105,7 @@ public final class FitJob {
     this.reporter = reporter;
     this.recording = recording;
     session = recording.session();
-    trials = TrialEvents.describe(request.recording, session);
+    trials = TrialEvents.describe(recording.path(), session);
   }
 
   /** Fits with the design of this process, which is the default one except in ablations. */
@@ -117,8 +116,7 @@ public final class FitJob {
   /** {@code overrides}: how the method differs from the default; none: as the directory has recorded it. */
   static Result run(FitRequest request, DesignOverrides overrides, JobContext context) {
     request.check();
-    RecordingFile recording = new RecordingFile(request.recording);
-    requireOrder(request.directory, request.recording);
+    RecordingFile recording = FitDirectory.recording(request.directory, request.recording);
     return context.run(
         reporter -> new FitJob(request, overrides, recording, reporter)
             .run(new EstimatesCache(recording, request.directory, reporter.context())));
@@ -126,21 +124,14 @@ public final class FitJob {
 
   /** Other fits may share the recording and the estimates. */
   static Result run(FitRequest request, DesignOverrides overrides, RecordingFile recording, EstimatesCache estimates, JobContext context) {
-    requireOrder(request.directory, request.recording);
     return context.run(reporter -> new FitJob(request, overrides, recording, reporter).run(estimates));
   }
 
-  static void requireOrder(Path directory, Path recording) {
-    if (Files.isRegularFile(directory) && !Files.isRegularFile(recording)) {
-      throw new ConfigException(
-          "%s: is a file; the data directory comes first, and the recording second: %s %1$s".formatted(directory, recording));
-    }
-  }
-
   private Result run(EstimatesCache estimates) {
-    FitDirectory.requireOwnFiles(request.directory, request.recording, reporter.outputs());
+    FitDirectory.requireOwnFiles(request.directory, recording.path(), reporter.outputs());
     reporter.report(new Started(session, trials));
     FitPreparation.Prepared prepared = new FitPreparation(request, overrides, recording, estimates, reporter).prepare();
+    RecordingUsers.add(request.directory, recording.path(), reporter);
     FitPlan plan = prepared.plan();
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
     FitDesign design = plan.design().orElseGet(() -> StoredDesign.of(StoredNetwork.in(directory)).design());

@@ -160,6 +160,11 @@ final class FitPlan {
     return Files.isRegularFile(file) && Provenance.Recording.of(file).sha256().equals(parameterFile);
   }
 
+  /** Whether the fit has written the parameter file, and has not found one of the user. */
+  boolean hasChosenParameters() {
+    return parameterFile != null;
+  }
+
   /** Records the text of the parameter file before it is written, and returns it. */
   String withParameterFile(String text) {
     parameterFile = Sha256.fingerprint(text);

@@ -53,18 +53,27 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     if (fold > folds) {
       throw new ConfigException(
           "`fold` %d: %s has %s"
-              .formatted(fold, request.recording, folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
+              .formatted(fold, recording.path(), folds == 0 ? "no folds; convert it with `folds` 5" : folds + " folds"));
     }
+    GivenSettings.requireNoCopy(directory);
     if (!hasParameters()) {
       request.spec.settings().requireKnownKeys(directory);
     }
-    FitDirectory.requireNoOtherFiles(directory, request.recording, _ -> false);
+    FitDirectory.requireNoOtherFiles(directory, recording.path(), _ -> false);
     return FitDirectory.locked(directory, reporter, work -> {
       if (work instanceof DirectoryIdentity.Study) {
         throw new ConfigException(directory + ": is the directory of a cross-validation; give one of its fits, or a new directory");
       }
       Continuation continuation = new Continuation(work, recording, request.spec, design, reporter);
-      return work.isTrained() ? resume(continuation.requireSameFit()) : initialise(continuation);
+      if (!work.isTrained()) {
+        return FitDirectory.withoutNewSeedIfRefused(directory, () -> initialise(continuation));
+      }
+      FitSpec known = continuation.requireSameFit();
+      if (request.recording != null) {
+        FitSpec wanted = request.spec.fold == null ? request.spec.withFold(defaultFold()) : request.spec;
+        continuation.requireAsNew(directory, directory, wanted);
+      }
+      return resume(known);
     });
   }
 
@@ -74,10 +83,9 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     FitPlan plan = FitPlan.read(directory)
         .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
         .orElseGet(() -> FitPlan.adopt(directory, known, recording.sha256()));
-    // The limit of loops holds until the fit is complete. After that, a fit without a limit trains on.
-    Integer loops = request.spec.loops;
+    Integer loops = request.spec.loops == null ? plan.spec().loops : request.spec.loops;
     if (!plan.hasResultFor(loops)) {
-      plan.restart(Stage.EVALUATION, loops == null && !plan.isComplete(Stage.EVALUATION) ? plan.spec() : plan.spec().withLoops(loops));
+      plan.restart(Stage.EVALUATION, plan.spec().withLoops(loops));
     }
     plan.repeatWarnings(Stage.ESTIMATION, reporter);
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
@@ -99,7 +107,10 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
         .filter(plan -> plan.isComplete(Stage.ESTIMATION) && LearnedRecording.wasEstimatedFrom(directory, recording.session()))
         .map(FitPlan::recording).orElseGet(recording::sha256);
     boolean ownParameters = stored.filter(FitPlan::ownsParameterFile).isPresent();
-    FitSpec given = request.spec.over(stored.map(plan -> interruptedSpec(plan, checksum)).orElse(new FitSpec()));
+    if (stored.filter(plan -> !plan.recording().equals(checksum)).isPresent()) {
+      reporter.warn(directory + ": its fit was begun with another recording; it begins anew");
+    }
+    FitSpec given = request.spec.over(stored.filter(_ -> request.recording == null).map(FitPlan::spec).orElse(new FitSpec()));
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
@@ -125,20 +136,12 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     if (ownParameters) {
       Directories.remove(directory.resolve(ConfigLoader.FILE_NAME));
     }
+    FitDirectory.noteRecording(directory, recording.path());
     FitPlan plan = FitPlan.begin(directory, spec, overrides, recording.sha256());
     return reporter.context().run(stage -> {
       new EstimationStage(directory, plan, recording, estimates.of(fold, spec), stage).run();
       return new Prepared(plan, OptionalInt.of(fold), fold);
     });
-  }
-
-  /** The options of an interrupted fit to the same recording. */
-  private FitSpec interruptedSpec(FitPlan stored, String checksum) {
-    if (stored.recording().equals(checksum)) {
-      return stored.spec();
-    }
-    reporter.warn(request.directory + ": its fit was begun with another recording; it begins anew, without the earlier options");
-    return new FitSpec();
   }
 
   /** The fold that is held out unless another one is asked for. */
@@ -187,5 +190,6 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
       reporter.report(new FitJob.Calibrated());
     }
     stage.discard();
+    FitDirectory.forgetRecording(request.directory);
   }
 }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The shell commands that give the weights of a data directory again, bit for bit. They are run in this directory. */
 public final class Recipe {
@@ -41,17 +40,20 @@ public final class Recipe {
       return List.of();
     }
     List<String> commands = new ArrayList<>(List.of("mkdir " + COPY, "cp -R " + words(parameterFiles(directory, loaded)) + " " + COPY));
+    List<String> settings = GivenSettings.keptLines(directory).stream().flatMap(line -> Stream.of("--set", line)).toList();
     int reachedLoop = 0;
     if (fit == null) {
-      commands.add(("entrain init " + COPY + " " + words(sources.flags())).strip());
+      commands.add(command("init", sources.flags(), settings));
     } else {
       Provenance.Selection selection = provenance.selection();
       DesignOverrides overrides = StoredDesign.overridesOf(network);
       String environment =
           overrides.isEmpty() ? "" : "ENTRAIN_JAVA_OPTS=" + SafeText.shellWord("-D" + DesignOverrides.PROPERTY + "=" + overrides) + " ";
+      commands.add(environment + command("fit", fitArguments(provenance, fit), settings));
       // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
-      Stream.of(fit.loops, selection == null ? fit.loops : selection.maxLoops()).distinct()
-          .forEach(loops -> commands.add(environment + fit(provenance, fit, loops)));
+      if (selection != null && !Objects.equals(selection.maxLoops(), fit.loops)) {
+        commands.add("entrain fit " + COPY + " -n " + Objects.requireNonNullElse(selection.maxLoops(), selection.lastLoop()));
+      }
       reachedLoop = selection == null ? 0 : selection.lastLoop();
     }
     if (lastLoop > reachedLoop && (fit == null || provenance.selection() != null)) {
@@ -63,17 +65,20 @@ public final class Recipe {
   private static List<String> parameterFiles(Path directory, LoadedConfig loaded) {
     Stream<String> named = NamedFile.in(loaded.parameters()).stream().map(NamedFile::path).filter(path -> !path.isAbsolute())
         .map(path -> path.getName(0).toString());
-    return Stream.concat(Stream.of(ConfigLoader.FILE_NAME, GivenSettings.FILE_NAME, "seed.conf", NeuronAttributes.FILE), named).distinct()
+    return Stream.concat(Stream.of(ConfigLoader.FILE_NAME, "seed.conf", NeuronAttributes.FILE), named).distinct()
         .filter(name -> Files.exists(directory.resolve(name))).toList();
   }
 
-  /** The parameter file, which is copied, has the inputs, the hidden neurons and the seed. */
-  private static String fit(Provenance provenance, FitSpec fit, @Nullable Integer loops) {
-    FitSpec options = fit.withFold(provenance.heldOutFold()).withLoops(loops).withHidden(null).withSeed(null).withSettings(List.of())
+  /** The parameter file, which is copied, has the inputs and the hidden neurons. */
+  private static List<String> fitArguments(Provenance provenance, FitSpec fit) {
+    FitSpec options = fit.withFold(provenance.heldOutFold()).withHidden(null).withSeed(null).withSettings(List.of())
         .withVariability(fit.hasDefaultVariability() ? null : fit.variability);
     options.inputs = null;
-    String recording = SafeText.shellWord(Objects.requireNonNull(provenance.recording()).file());
-    return "entrain fit " + COPY + " " + recording + " " + words(options.flags());
+    return Stream.concat(Stream.of(Objects.requireNonNull(provenance.recording()).file().toString()), options.flags().stream()).toList();
+  }
+
+  private static String command(String name, List<String> arguments, List<String> settings) {
+    return ("entrain " + name + " " + COPY + " " + words(Stream.concat(arguments.stream(), settings.stream()).toList())).strip();
   }
 
   private static String words(List<String> texts) {

@@ -210,7 +210,7 @@ public final class StoredResults {
   }
 
   private String fitAgain() {
-    return "'entrain fit %s %s'".formatted(directoryWord, recordingWord);
+    return "'entrain fit " + directoryWord + "'";
   }
 
   private String perturbAgain() {
