@@ -44,8 +44,8 @@ def study() -> entrain.CrossValidation:
     return entrain.CrossValidation.open("study")
 
 
-def convert(target: str, end_s: float = 0.5) -> entrain.Recording:
-    return entrain.convert(session(), target, trials=TABLE, window=(0.1, end_s), folds=2)
+def convert(target: str, end_s: float = 0.5, replace: bool = False) -> entrain.Recording:
+    return entrain.convert(session(), target, trials=TABLE, window=(0.1, end_s), folds=2, replace=replace)
 
 
 def initialised(side: int) -> object:
@@ -273,7 +273,7 @@ class OwnResultsTest(InFolder):
         for call in calls:
             first, second = call(2), call(2)
             again = call(2, seed=first.seed)
-            one, other, repeated = (each.rates_hz if isinstance(each, dict) else each.counts() for each in (first, second, again))
+            one, other, repeated = (each["rates_hz"] if isinstance(each, dict) else each.counts() for each in (first, second, again))
             self.assertFalse(np.array_equal(one, other))
             np.testing.assert_array_equal(repeated, one)
 

@@ -93,6 +93,13 @@ class PythonClientIT {
   }
 
   @Test
+  @Tag("slow")
+  void shouldGiveAScriptWhatItSays() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
+    assertThat(run(environment, python, TESTS.resolve("test_scripts.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldStartTheEngineAsOnWindows() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, python, TESTS.resolve("test_windows.py").toString())).endsWith("OK\n");
   }
