@@ -122,7 +122,7 @@ class PerturbedSpikesTest(StoredFits):
         self.assertEqual((opened.verdicts, opened.warnings, str(opened)), (effect.verdicts, effect.warnings, str(effect)))
         self.assertIn("doubted_recovery", [warning.kind for warning in opened.warnings])
         spikes = opened.spikes(hidden=True)
-        np.testing.assert_array_equal(spikes.counts(), network.simulate(8, hidden=True, **SILENCING).counts())
+        np.testing.assert_array_equal(spikes.counts(), effect.spikes(hidden=True).counts())
         self.assertEqual(np.count_nonzero(spikes.units.area == "A"), 4 + 32)
         self.assertRaisesRegex(entrain.EntrainError, "other trials or weights", network.perturb(2, **SILENCING).spikes)
         self.assertRaisesRegex(entrain.EntrainError, "'typo': must be one of .*" + earlier, network.perturbation, "typo")

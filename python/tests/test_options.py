@@ -43,6 +43,7 @@ FITS = [
 ]
 WITH_SIGNALS = Case(None, dict(seed=6, nloops=4))
 EMBEDDING = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5"
+WAVES = 15 + 12 * np.sin(2 * np.pi * (np.arange(12)[:, None] / 12 + np.arange(32) / 32))
 PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
 SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
@@ -80,8 +81,8 @@ CASES = {
     "embed": [
         Case(None, dict(fold=2, seed=1, set=EMBEDDING, nloops=4, ntrials=2, format="svg", connect="from.role == 'trained'")),
         Case(None, dict(
-            dataset="rates", time_axis="first", rows="2:11", bin="20ms", seed=1, set=EMBEDDING + ", wpee = 0.5, X_bale = 0.4", nloops=2,
-            ntrials=2, static_wiring="synapses.csv")),
+            dataset="rates", time_axis="first", rows="1:10", bin="20ms", seed=1, set=EMBEDDING + ", wpee = 0.5, X_bale = 0.4", nloops=100,
+            ntrials=10, static_wiring="synapses.csv")),
     ],
     "sweep": [Case("plain", dict(set="penlambda = 0.4, 0.8", seeds=2, nloops=2, ntrials=2, format="svg"))],
     "train": [
@@ -113,7 +114,7 @@ def write_inputs() -> None:
     hand = {"hand": (np.sin(times), 0.001)}
     entrain.convert(spikes, "moving.h5", trials, align="cue", window=(-0.1, 0.3), by="side", folds=2, signals=hand)
     with h5py.File("tables.h5", "w") as file:
-        file.update(currents=random.random((2, 12, 32)), rates=5 + 10 * random.random((12, 32)), inputs=10 * random.random((12, 4)))
+        file.update(currents=random.random((2, 12, 32)), rates=WAVES + random.random((12, 32)), inputs=10 * random.random((12, 4)))
         file["columns"] = np.arange(32)[::-1]
     Path("synapses.csv").write_text("from,to,weight\n" + "".join(f"{neuron % 16 + 1},{neuron + 17},0.5\n" for neuron in range(16)))
     np.save("ramps.npy", RAMPS)

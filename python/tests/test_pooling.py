@@ -75,7 +75,7 @@ class PoolingTest(unittest.TestCase):
         self.assertEqual(network.comparison.sessions.name.tolist(), table["session"])
         saved_again = self.convert(None, TABLE, sessions={**table, "source": [rows(counts) for counts in COUNTS]}, smooth=0.03)
         self.assertTrue(entrain.FittedNetwork.open(network.directory).recording.file.samefile(saved_again))
-        corrected = self.convert(None, TABLE, sessions={**table, "area": ["MOs", "SC"]})
+        corrected = self.convert(None, TABLE, sessions={**table, "area": ["MOs", "SC"]}, replace=True)
         with self.assertWarnsRegex(entrain.EntrainWarning, "has changed since"):
             entrain.FittedNetwork.open(network.directory)
         with self.assertRaisesRegex(entrain.EntrainError, "the area of neuron 1 is 'MOs', and was 'SC'"):

@@ -213,9 +213,11 @@ class FitCommandIT {
   void shouldGiveTheAnswerOfAnEmbeddingInATerminal() throws IOException {
     Path network = temporary.resolve("network");
     String small = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5";
-    String shown =
-        CommandRun.succeed("embed", network, imaging(bin -> bin), "--set", small, "-n", 2, "--ntrials", 2, "--seed", 1, "-o", "brief");
-    assertThat(shown).contains("embed.log");
+    CommandRun run =
+        CommandRun.of("embed", network, imaging(bin -> bin), "--set", small, "-n", 2, "--ntrials", 2, "--seed", 1, "-o", "brief");
+    assertThat(run.out()).contains("embed.log");
+    assertThat(run.code()).as("two loops explain nothing").isEqualTo(1);
+    assertThat(run.err()).contains("This embedding has failed");
     assertThat(network.resolve("embed.log")).isNotEmptyFile();
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +45,7 @@ class InitialParametersIT {
     CommandRun initialised = CommandRun.of("init", data, "--rates", rates, "--bin", "20ms");
     assertThat(initialised.err()).isEmpty();
     assertThat(initialised.out()).contains("entrain.conf for the recording");
-    assertThat(CommandRun.of("init", data, "--rates", rates, "--bin", "20ms").out()).doesNotContain("created");
+    assertThat(CommandRun.of("init", data, "--rates", rates, "--bin", "20ms").out()).isEqualTo(initialised.out());
     assertThat(CommandRun.of("train", data, "-n", 60).code()).isZero();
     String tested = CommandRun.of("test", data, "-n", 20, "--format", "svg").out();
     assertThat(tested).containsPattern("explained variance of the targets: 0\\.[89]");
@@ -59,11 +61,12 @@ class InitialParametersIT {
   }
 
   @Test
-  void shouldPointToTheBinIfDefaultsDoNotFitTheRates() {
+  void shouldPointToTheBinIfDefaultsDoNotFitTheRates() throws IOException {
     CommandRun initialised = CommandRun.of("init", data, "--rates", rates);
     assertThat(initialised.code()).isEqualTo(2);
     assertThat(initialised.out()).contains("with default parameters; --bin chooses them for the rates");
     assertThat(CommandRun.of("init", data, "--rates", rates, "--bin", "20ms").out()).contains("entrain.conf for the recording");
+    Files.writeString(data.resolve("entrain.conf"), "# edited\n" + Files.readString(data.resolve("entrain.conf")));
     assertRefused("--bin: is 10 ms, but learn_every is 20 ms; delete " + data, "init", data, "--rates", rates, "--bin", "10ms");
   }
 }

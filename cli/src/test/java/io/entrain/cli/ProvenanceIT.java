@@ -66,8 +66,8 @@ class ProvenanceIT {
       }
     }
     ConvertOptions options = ConvertOptions.defaults().trials(Files.writeString(folder.resolve("trials.csv"), trials)).window(0, 0.4);
-    return Entrain.convert(Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve("session.h5"), options.folds(folds))
-        .file();
+    options.folds(folds).replace();
+    return Entrain.convert(Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve("session.h5"), options).file();
   }
 
   private static JsonNode json(Object... words) throws IOException {
@@ -114,7 +114,7 @@ class ProvenanceIT {
   @Test
   void shouldScoreTheRecordedFoldByDefault() throws IOException {
     assertThat(fit.path("held_out_fold").asInt()).isEqualTo(2);
-    assertThat(json("fit", network, recording, LOOPS).path("score")).isEqualTo(fit.path("score"));
+    assertThat(json("fit", network).path("score")).isEqualTo(fit.path("score"));
     ComparisonResult comparison = Entrain.open(network).compare(recording, CompareOptions.defaults());
     assertThat(comparison.heldOutFold()).hasValue(2);
     assertThat(comparison.score().explained()).isEqualTo(fit.at("/score/explained/value").asDouble());
@@ -172,7 +172,8 @@ class ProvenanceIT {
     Path moved = Files.move(network, Files.createDirectories(temporary.resolve("a/b")).resolve("moved"));
     assertThat(Entrain.open(moved).sweep(SweepOptions.loops(4).trials(2).seeds(2))).extracting(SweepEntry::problem).containsExactly("", "");
     assertThat(digests(moved.resolve("sweep/seed=1"))).isEqualTo(digests(moved).subList(0, 4));
-    assertThat(Entrain.fit(moved, recording, FitOptions.defaults().loops(20)).comparison().orElseThrow().heldOutFold()).hasValue(2);
+    Files.copy(recording, moved.resolveSibling(recording.getFileName()));
+    assertThat(Entrain.fit(moved, FitOptions.defaults().loops(20)).comparison().orElseThrow().heldOutFold()).hasValue(2);
   }
 
   @Test
@@ -190,7 +191,7 @@ class ProvenanceIT {
   /** The recipe is for a shell in the data directory. Here, its files are found by their names. */
   @Test
   void shouldRepeatTheFitByTheRecipeOfTheReport() throws IOException {
-    CommandRun.succeed("fit", network, recording, "-n", 17);
+    CommandRun.succeed("fit", network, "-n", 17);
     CommandRun.succeed("train", network, "-n", 2, "-r", "latest");
     String page = Files.readString(Entrain.open(network).report());
     Path copy = Files.createDirectory(network.resolve("my-copy"));

@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -55,10 +56,10 @@ class RepeatedCommandsIT {
   /** The files that each run of a cluster changes, also one that fails. */
   private static final Pattern OF_RUNS = Pattern.compile("events\\.jsonl|run\\.json.*");
 
-  /** The options are separated by bars. A sweep records none of them, and a complete fit trains on unless it has a limit. */
+  /** The options are separated by bars. A sweep records none of them, and the others only go on with them without a recording. */
   enum Kind {
     FIT("fit", "comparison-variance.csv", EQUAL_FIT, "-n|4", "--couplings"),
-    STUDY("cross-validate", "cross-validation.csv", EQUAL_FIT, "--output=text", "--set=penlambda=3"),
+    STUDY("cross-validate", "cross-validation.csv", EQUAL_FIT, "--output=text", "--seed=7|--set=penlambda=3"),
     SWEEP("sweep", "sweep/seed=1/test.h5", "-n|4|--ntrials=2|--seeds=2", "-n|4|--ntrials=2", "-n|1");
 
     final String command;
@@ -189,14 +190,15 @@ class RepeatedCommandsIT {
     return directory;
   }
 
-  private static CommandRun run(Kind kind, Path directory, Path session, String options) {
-    Stream<Object> words = kind == Kind.SWEEP ? Stream.of(kind.command, directory) : Stream.of(kind.command, directory, session);
+  private static CommandRun run(Kind kind, Path directory, @Nullable Path session, String options) {
+    Stream<Object> words =
+        kind == Kind.SWEEP || session == null ? Stream.of(kind.command, directory) : Stream.of(kind.command, directory, session);
     Stream<String> format = kind == Kind.STUDY ? Stream.of() : Stream.of("--format=svg");
     return CommandRun
         .in(node.environment("anna"), Stream.of(words, format, Stream.of(options.split("\\|"))).flatMap(each -> each).toArray());
   }
 
-  private static void succeed(Kind kind, Path directory, Path session, String options) {
+  private static void succeed(Kind kind, Path directory, @Nullable Path session, String options) {
     CommandRun run = run(kind, directory, session, options);
     assertThat(run.code()).as(run.out() + run.err()).isZero();
   }
@@ -259,12 +261,12 @@ class RepeatedCommandsIT {
       return;
     }
     List<FileTree.Entry> before = row.state == State.COMPLETE ? computed(directory) : List.of();
-    succeed(kind, directory, recording, options);
+    Files.copy(recording, laptop.resolve("session.h5")); // where it was for the first fit, before the directory was copied
+    succeed(kind, directory, row.options == Options.OMITTED && row.state != State.NEW ? null : recording, options);
     if (row.place == Place.SUBMITTED) {
       node.as("anna", ExitCode.OK, "fetch", name, "--to", directory);
     }
     if (row.place == Place.SUBMITTED && kind == Kind.STUDY && row.state == State.INTERRUPTED) {
-      Files.copy(recording, laptop.resolve("session.h5")); // where it was for the first fit, before the study was copied
       CommandRun.succeed("perturb", directory, "--silence=1", "-n", 2);
       assertThat(directory.resolve("fold2-seed7/perturbations/silence-1-verdicts.csv")).content().contains(FileTree.fingerprint(recording));
     }
@@ -312,7 +314,7 @@ class RepeatedCommandsIT {
     }
     Path again = convert(laptop.resolve("again"), 1);
     assertThat(Files.mismatch(again, recording)).isNotNegative();
-    succeed(kind, directory, again, kind.omitted);
+    succeed(kind, directory, again, kind.equal);
     assertThat(directory.resolve(kind.result)).hasSameBinaryContentAs(stored(kind, State.COMPLETE).resolve(kind.result));
   }
 
@@ -323,7 +325,8 @@ class RepeatedCommandsIT {
     assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "--events=typo"))).contains("typo");
     succeed(Kind.STUDY, study, recording, "-n|2");
     Files.writeString(parameters, "# only a comment\n", StandardOpenOption.APPEND);
-    succeed(Kind.STUDY, study, recording, "-n|3");
+    succeed(Kind.STUDY, study, recording, "-n|2");
+    succeed(Kind.STUDY, study, null, "-n|3");
     Files.writeString(parameters, "penlambda = 3\n", StandardOpenOption.APPEND);
     assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "-n|3"))).contains("penlambda was", "is now 3");
   }
@@ -358,7 +361,7 @@ class RepeatedCommandsIT {
   void shouldSimulateTheTrialsOfAFitAgainIfATestHasReplacedThem() throws IOException {
     Path fit = copy(Kind.FIT, State.COMPLETE, "fit");
     CommandRun.succeed("test", fit, "-n", 2, "--spikes=all", "--no-plot");
-    succeed(Kind.FIT, fit, recording, Kind.FIT.omitted);
+    succeed(Kind.FIT, fit, recording, Kind.FIT.equal);
     assertThat(fit.resolve(Kind.FIT.result)).hasSameBinaryContentAs(stored(Kind.FIT, State.COMPLETE).resolve(Kind.FIT.result));
   }
 
@@ -371,8 +374,8 @@ class RepeatedCommandsIT {
     for (Kind kind : List.of(Kind.FIT, Kind.STUDY)) {
       assertThat(assertRefused(remote, () -> run(kind, laptop.resolve("full/net"), own, submitted("-n|4")))).contains("--as NAME");
     }
-    succeed(Kind.STUDY, laptop.resolve("control/net"), own, submitted("-n|4"));
-    succeed(Kind.STUDY, laptop.resolve("full/net"), own, submitted("--as=net"));
+    succeed(Kind.STUDY, laptop.resolve("control/net"), own, submitted(Kind.STUDY.equal));
+    succeed(Kind.STUDY, laptop.resolve("full/net"), own, submitted(Kind.STUDY.equal + "|--as=net"));
     succeed(Kind.STUDY, laptop.resolve("full/net"), own, submitted("-n|4|--as=full"));
     assertThat(remote.resolveSibling("full").resolve(Kind.STUDY.result)).content().contains("fold1-seed1").doesNotContain("seed7");
 

@@ -115,7 +115,7 @@ final class ResultsCommandIT {
     assertThat(ComparedRates.heldOut(network, TestResultsFile.read(network.resolve("test.h5")))).isEmpty();
     succeed("compare", network, recording, "--format", "svg");
     assertThat(states(network)).containsExactly("current", "current", "stale", "stale", "stale");
-    succeed("fit", network, recording, "-t", 1, "--format", "svg");
+    succeed("fit", network, "-n", 5, "-t", 1, "--format", "svg");
     assertThat(states(network)).containsExactly("current", "current", "current", "current", "stale");
   }
 

@@ -57,12 +57,17 @@ class SetOptionIT {
   }
 
   @Test
-  void shouldKeepThemInTheNextInitialisationToo() {
+  void shouldNotKeepThemInTheNextInitialisation() {
     succeed("init", data, "--set", "L = 6", "--threads", 1);
-    CommandRun again = CommandRun.of("init", data, "--set", "wid = 60 ms", "--threads", 1);
-    assertThat(again.out()).contains("set by an earlier init: L = 6");
-    assertThat(CommandRun.of("param", data, "L").out()).isEqualTo("6\n");
+    succeed("init", data, "--set", "wid = 60 ms", "--threads", 1);
+    assertThat(CommandRun.of("param", data, "L").out()).isEqualTo("4\n");
     assertThat(CommandRun.of("param", data, "wid").out()).isEqualTo("60 ms\n");
+  }
+
+  @Test
+  void shouldRefuseToIgnoreSettingsThatWereCopied() throws IOException {
+    Files.writeString(data.resolve("init-set.conf"), "L = 6\n");
+    assertThat(CommandRun.of("init", data).err()).contains("init-set.conf: only records", "move its lines to the end of entrain.conf");
   }
 
   @Test

@@ -117,7 +117,9 @@ class StudyReportIT {
   @Test
   void shouldGiveBriefResultsOfAllFolds() throws IOException {
     Path copy = copyOfStudy("brief");
-    String scores = CommandRun.succeed("cross-validate", copy, folder.resolve("session.h5"), "--output", "brief");
+    String scores = CommandRun.succeed(
+        "cross-validate", copy, folder.resolve("session.h5"), "-n", 2, "--no-couplings", "--no-variability",
+        "--output", "brief");
     assertThat(scores).startsWith("The network ").contains(" its baseline: ", "s.e. over folds", "not checked", "cross-validate.log");
     assertThat(copy.resolve("cross-validate.log")).content().contains("Recording: ", "CONNECTIVITY CHECK");
     String effects = CommandRun.succeed("perturb", copy, "--silence", "area == 'A'", "-n", 2, "--output", "brief");

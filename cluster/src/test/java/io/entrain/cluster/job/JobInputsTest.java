@@ -76,7 +76,7 @@ class JobInputsTest {
   @CsvSource(
       delimiter = '|',
       textBlock = """
-          {"kind": "fit"}                                         | recording: is missing
+          {"kind": "embed"}                                       | rates: is missing
           {"kind": "fit", "recording": "a.h5", "set": [null]}     | set: must contain only texts
           {"kind": "test", "trials": 0}                           | trials = 0: must be at least 1
           {"kind": "test", "neurons": "first"}                    | must be neurons counted from 1

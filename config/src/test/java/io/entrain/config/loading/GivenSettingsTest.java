@@ -76,9 +76,9 @@ class GivenSettingsTest {
   }
 
   @Test
-  void shouldLetTheUserReplaceWhatWasKept() {
+  void shouldInitialiseWithoutWhatWasKept() {
     directory.write(GivenSettings.FILE_NAME, "K = 60\nL = 5\n");
-    assertThat(ConfigLoader.loadForInitialisation(path, given("K = 70")).given()).endsWith("\nK = 70\nL = 5\n");
+    assertThat(ConfigLoader.loadForInitialisation(path, given("K = 70")).given()).endsWith(".\nK = 70\n");
   }
 
   @Test

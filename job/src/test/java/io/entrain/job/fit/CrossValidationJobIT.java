@@ -119,8 +119,9 @@ class CrossValidationJobIT {
     });
     assertThat(stopped.complete()).isFalse();
     assertThatThrownBy(() -> perturb(temporary)).hasMessageContaining("has no complete cross-validation");
-    assertThat(run(temporary, new FitSpec(), null, JobListener.NONE).fits()).extracting(FoldScore::explained).containsExactlyElementsOf(
-        result.fits().stream().filter(score -> score.seed() == 7).map(FoldScore::explained).toList());
+    CrossValidateRequest recorded = CrossValidateRequest.of(temporary, null, new FitSpec(), null);
+    assertThat(CrossValidationJob.run(recorded, JobContext.local(2, JobListener.NONE)).fits()).extracting(FoldScore::explained)
+        .containsExactlyElementsOf(result.fits().stream().filter(score -> score.seed() == 7).map(FoldScore::explained).toList());
   }
 
   @Test

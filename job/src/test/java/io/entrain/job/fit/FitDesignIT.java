@@ -55,7 +55,7 @@ class FitDesignIT {
     });
     assertThatThrownBy(() -> FitJob.run(FitRequest.of(network, recording, SPEC), ABLATION, cancelled))
         .isInstanceOf(CancellationException.class);
-    FitJob.run(FitRequest.of(network, recording, new FitSpec()), CONTEXT);
+    FitJob.run(FitRequest.of(network, null, new FitSpec()), CONTEXT);
   }
 
   private void assertSameNetwork(Path other) {
@@ -113,10 +113,10 @@ class FitDesignIT {
   void shouldKeepTheDesignOfACrossValidationForFurtherSeeds() {
     Path study = folder.resolve("study");
     CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC.withSeed(6L), 1), ABLATION, CONTEXT);
-    CrossValidationJob.run(CrossValidateRequest.of(study, recording, new FitSpec(), 2), CONTEXT);
+    CrossValidationJob.run(CrossValidateRequest.of(study, null, new FitSpec(), 2), CONTEXT);
     assertSameNetwork(study.resolve("fold1-seed7"));
     CrossValidateRequest other =
-        CrossValidateRequest.of(study, recording, new FitSpec(), 3);
+        CrossValidateRequest.of(study, null, new FitSpec(), 3);
     assertThatThrownBy(() -> CrossValidationJob.run(other, FitSettings.parse("loops=9"), CONTEXT))
         .hasMessageContaining("was fitted with " + ABLATION);
   }

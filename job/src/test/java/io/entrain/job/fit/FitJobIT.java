@@ -98,12 +98,14 @@ class FitJobIT {
     return temporary.resolve("network");
   }
 
+  /** A request without any option names no recording either, and so goes on with the recorded ones. */
   private FitJob.Result fit(Path directory, FitSpec spec, JobListener listener) {
     JobContext.Trainer counting = (request, backend, threads, events) -> {
       trainings.incrementAndGet();
       return JobContext.Trainer.LOCAL.train(request, backend, threads, events);
     };
-    return FitJob.run(FitRequest.of(directory, recording, spec), new JobContext(1, null, counting, listener));
+    return FitJob.run(
+        FitRequest.of(directory, spec.equals(new FitSpec()) ? null : recording, spec), new JobContext(1, null, counting, listener));
   }
 
   private FitJob.Result fit(FitSpec spec) {
@@ -284,7 +286,7 @@ class FitJobIT {
   @Test
   void shouldKeepOnlyTheCheckpointThatItScoresWhenItIsTrainedOn() {
     fit(network(), SPEC.withLoops(4), JobListener.NONE);
-    fit(network(), SPEC, JobListener.NONE);
+    FitJob.run(FitRequest.of(network(), null, SPEC), JobContext.local(1, JobListener.NONE));
     assertThat(Directories.names(network())).filteredOn(name -> name.contains("ckpt"))
         .containsExactlyInAnyOrder("ckpt12.json", "ckpt-best.json", "P-ckpt12.h5", "wpWeightIn-ckpt12.h5");
   }

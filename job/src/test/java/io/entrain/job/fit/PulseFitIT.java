@@ -173,10 +173,10 @@ class PulseFitIT {
     for (String phase : List.of(Reporter.PILOT_RUN, Reporter.TRAINING, "trials with cut synapses")) {
       assertThatThrownBy(() -> fit(killed, recording, SPEC, killedIn(phase))).hasMessage("killed");
     }
-    assertThat(fit(new FitSpec()).ablation()).isEqualTo(fitted.ablation());
+    assertThat(fit(SPEC).ablation()).isEqualTo(fitted.ablation());
     assertThat(digests(killed)).isEqualTo(digests(network));
     assertThat(fit(killed, recording, SPEC, killedIn("trials with cut synapses")).ablation()).isEqualTo(fitted.ablation());
-    assertThat(Entrain.fit(killed, recording, FitOptions.defaults().inputs("pulses").hidden(HIDDEN)).ablation())
+    assertThat(Entrain.fit(killed, FitOptions.defaults().inputs("pulses").hidden(HIDDEN)).ablation())
         .isEqualTo(fitted.ablation());
     assertThatThrownBy(() -> fit(SPEC.withHidden(10))).hasMessageContainingAll("`hidden` 10", "Ni = 192");
     assertThatThrownBy(() -> fit(new FitSpec().withVariability(false))).hasMessageContaining("was fitted with `variability`");

@@ -135,7 +135,7 @@ class StimulatedFitIT {
     };
     assertThatThrownBy(() -> fit(folder.resolve("network"), recording, spec(false, "both"), JobContext.local(1, killer)))
         .hasMessage("killed");
-    assertThat(scores(fit(recording, new FitSpec()))).isEqualTo(scores(fitted));
+    assertThat(scores(fit(recording, spec(false, "both")))).isEqualTo(scores(fitted));
   }
 
   @Test
