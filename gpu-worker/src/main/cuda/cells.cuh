@@ -1,4 +1,6 @@
 #pragma once
+#include "decay.cuh"
+#include "divergence.cuh"
 
 /** Leaky integrate-and-fire neurons. FloatLifKernel has the equation. */
 template <typename Real>
@@ -14,7 +16,10 @@ struct LifCells {
   }
 
   /** Resets a neuron that has fired. */
-  __device__ void reset(int, Real& v) const { v = Real(resetPotential); }
+  __device__ void reset(int, int, Real& v) const { v = Real(resetPotential); }
+
+  /** Ends the decay of the state besides the potential. */
+  __device__ void endDecays(int) const {}
 };
 
 /** Generalised leaky integrate-and-fire neurons. FloatGlifKernel has the equations. */
@@ -38,6 +43,8 @@ struct GlifCells {
   const Real* currentFactor;
   const Real* currentJump;
   Real* afterSpike;
+  /** The first number that a reset makes too large. Its place is twice the neuron, plus 1 for an after-spike current. */
+  unsigned long long* divergence;
   int currents;
   int neurons;
   int adapting;
@@ -60,11 +67,30 @@ struct GlifCells {
     return v > (threshold[i] + s) + t;
   }
 
-  __device__ void reset(int i, Real& v) const {
+  __device__ void reset(int step, int i, Real& v) const {
     v = fma(resetFactor[i], v, resetOffset[i]);
+    check(step, 2 * i, v);
     spikeThreshold[i] += spikeJump[i];
+#pragma unroll 1
     for (int at = i; at < currents * neurons; at += neurons) {
       afterSpike[at] = fma(currentFactor[at], afterSpike[at], currentJump[at]);
+      check(step, 2 * i + 1, afterSpike[at]);
+    }
+  }
+
+  __device__ void endDecays(int i) const {
+    endDecay(spikeThreshold[i]);
+    endDecay(voltageThreshold[i]);
+#pragma unroll 1
+    for (int at = i; at < currents * neurons; at += neurons) {
+      endDecay(afterSpike[at]);
+    }
+  }
+
+  /** CellFaults has the same limit. */
+  __device__ void check(int step, int place, Real number) const {
+    if (!(fabs(double(number)) <= 1e15)) {
+      reportDivergence(divergence, step, place, number);
     }
   }
 };

@@ -90,6 +90,13 @@ template <typename Real, typename Cells>
 __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   const int neurons = a.currents.neurons;
   Real v = a.potentials[i];
+  if (decayEndsIn(step)) {
+    endDecay(v);
+    endDecay(a.currents.ue[i]);
+    endDecay(a.currents.ui[i]);
+    endDecay(a.currents.up[i]);
+    a.cells.endDecays(i);
+  }
   Real noiseCurrent = 0;
   if (a.noise.amplitude != nullptr) {
     const Real number = a.noise.numbers != nullptr ? a.noise.numbers[size_t(step - a.first) * neurons + i]
@@ -121,7 +128,7 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   }
   const bool sends = fires && !a.perturbation.silences(step, i);
   if (fires) {
-    a.cells.reset(i, v);
+    a.cells.reset(step, i, v);
     a.refractoryUntil[i] = step + a.refractorySteps;
     a.spikeCounts[i] += sends;
   }

@@ -1,4 +1,5 @@
 #pragma once
+#include "divergence.cuh"
 #include "lanes.cuh"
 
 /**
@@ -28,7 +29,7 @@ struct WeightArguments {
   const Real* targets;
   /** Error of each neuron before the update; written. */
   Real* errors;
-  /** The first error that is not finite: step, neuron and kind of the error, see reportDivergence; the smallest number is kept. */
+  /** The first error that is not finite; its place is the neuron. */
   unsigned long long* divergence;
   int step;
   /** How far the weights change: NO_STEP, LEAST_SQUARES, or 1 for the step of TrainSpikingNet.jl. */
@@ -37,16 +38,6 @@ struct WeightArguments {
 
 constexpr int NO_STEP = 0;
 constexpr int LEAST_SQUARES = 2;
-
-/** Bits of the number that reports an error which is not finite: the neuron, and 0 for infinity, 1 for minus infinity, 2 for NaN. */
-constexpr int KIND_BITS = 2;
-constexpr int NEURON_BITS = 32;
-
-template <typename Real>
-__device__ void reportDivergence(unsigned long long* divergence, int step, int neuron, Real error) {
-  unsigned kind = error > 0 ? 0 : error < 0 ? 1 : 2;
-  atomicMin(divergence, (unsigned long long) step << (NEURON_BITS + KIND_BITS) | (unsigned long long) neuron << KIND_BITS | kind);
-}
 
 /** w = w - e k */
 template <typename Real>

@@ -40,6 +40,11 @@ public final class CellCheck {
     requireSlopes(range, MIN_STABLE_SLOPE);
   }
 
+  /** Checks the potential of a glif cell after a reset, or else one of its after-spike currents, for a device that has computed them. */
+  public void requireBounded(int neuron, int step, boolean potential, double value) {
+    faults.checkReset(neuron, step, potential, value);
+  }
+
   private void requireSlopes(NeuronRange range, double min) {
     for (int neuron = range.from(); neuron < range.to(); neuron++) {
       if (constants.cell() instanceof ScalarCellModel plugin) {

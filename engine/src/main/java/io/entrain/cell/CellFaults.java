@@ -39,6 +39,11 @@ final class CellFaults {
     }
   }
 
+  /** Checks the potential of a glif cell after a reset, or else one of its after-spike currents. */
+  void checkReset(int i, int step, boolean potential, double value) {
+    checkVariable(i, step, potential ? "v" : "an after-spike current", value, 0);
+  }
+
   void checkVariable(int i, int step, String name, double value, double input) {
     if (Double.isNaN(value)) {
       throw notANumber(i, step, name);

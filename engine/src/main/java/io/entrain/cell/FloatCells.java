@@ -34,6 +34,9 @@ public interface FloatCells {
   /** Membrane potentials, in the layout of {@link FloatNeuronArrays}. Noise of the voltage is added to them between steps. */
   float[] potentials();
 
+  /** Sets the negligible numbers of a built-in cell to zero, see {@link io.entrain.engine.synapse.FloatDecay}. */
+  default void endDecay() {}
+
   static FloatCells of(NeuronConstants constants, NeuronRange range) {
     return of(constants, range, IntUnaryOperator.identity());
   }

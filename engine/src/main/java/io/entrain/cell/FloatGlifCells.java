@@ -1,6 +1,7 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
+import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
@@ -127,13 +128,23 @@ final class FloatGlifCells implements FloatCells {
     for (int q = 0; q < count; q++) {
       int i = BEGIN + fired[q];
       v[i] = Math.fma(resetFactor[i], v[i], resetOffset[i]);
-      faults.checkVariable(fired[q], step, "v", v[i], 0);
+      faults.checkReset(fired[q], step, true, v[i]);
       spikeThreshold[i] += spikeJump[i];
       for (int j = 0; j < afterSpike.length; j++) {
         afterSpike[j][i] = Math.fma(currentFactor[j][i], afterSpike[j][i], currentJump[j][i]);
-        faults.checkVariable(fired[q], step, "an after-spike current", afterSpike[j][i], 0);
+        faults.checkReset(fired[q], step, false, afterSpike[j][i]);
       }
       refractoryUntil[i] = step + refractorySteps;
+    }
+  }
+
+  @Override
+  public void endDecay() {
+    FloatDecay.end(v);
+    FloatDecay.end(spikeThreshold);
+    FloatDecay.end(voltageThreshold);
+    for (float[] current : afterSpike) {
+      FloatDecay.end(current);
     }
   }
 

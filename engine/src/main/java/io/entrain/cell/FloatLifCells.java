@@ -1,6 +1,7 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
+import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
@@ -68,6 +69,11 @@ final class FloatLifCells implements FloatCells {
       v[i] = reset;
       refractoryUntil[i] = step + refractorySteps;
     }
+  }
+
+  @Override
+  public void endDecay() {
+    FloatDecay.end(v);
   }
 
   @Override

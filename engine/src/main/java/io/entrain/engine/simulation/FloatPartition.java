@@ -11,6 +11,7 @@ import io.entrain.engine.learning.FloatPlasticDelivery;
 import io.entrain.engine.learning.FloatPlasticSynapses;
 import io.entrain.engine.learning.NoRows;
 import io.entrain.engine.simulation.TrialObserver.RangeObserver;
+import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatStaticSynapses;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
@@ -151,6 +152,12 @@ class FloatPartition implements Partition, RangeView {
 
   /** Returns the number of neurons in {@link #fired}. */
   private int integrate(int step) {
+    if (FloatDecay.endsIn(step)) {
+      FloatDecay.end(currents.ue);
+      FloatDecay.end(currents.ui);
+      FloatDecay.end(currents.up);
+      cells.endDecay();
+    }
     float[] input = drive == null ? external.at(step) : drive.add(step, external.at(step));
     int firedCount = 0;
     for (int index = 0; index < blocks.length; index++) {

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.CellModel;
 import io.entrain.cell.EquationModel;
 import io.entrain.cell.GlifModel;
@@ -16,6 +17,9 @@ interface DeviceCells {
 
   /** Resets the state to that before step 1. */
   void begin();
+
+  /** Refuses the cells if their state has diverged since the last call. */
+  default void requireBounded(CellCheck check) {}
 
   /** Adds the structure with the constants and the state. */
   void addTo(KernelArguments arguments);

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.GlifModel;
 import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.driver.KernelArguments;
@@ -23,6 +24,7 @@ final class DeviceGlifCells implements DeviceCells {
   private final List<DeviceBuffer> adaptingThresholds;
   private final List<DeviceBuffer> currentConstants;
   private final DeviceBuffer afterSpike;
+  private final DivergenceReport divergence;
 
   DeviceGlifCells(Device device, GlifModel model, NeuronRange range, double dtMs) {
     this.device = device;
@@ -50,6 +52,7 @@ final class DeviceGlifCells implements DeviceCells {
             ofCurrents(model, GlifModel.AfterSpikeCurrent::factor, 1),
             ofCurrents(model, GlifModel.AfterSpikeCurrent::jump, 1));
     afterSpike = device.zeros((long) currents * range.size());
+    divergence = DivergenceReport.allocate(device);
   }
 
   private DeviceBuffer values(double[] ofNetwork, double factor) {
@@ -79,11 +82,17 @@ final class DeviceGlifCells implements DeviceCells {
   }
 
   @Override
+  public void requireBounded(CellCheck check) {
+    divergence.take().ifPresent(
+        number -> check.requireBounded(range.from() + number.place() / 2, number.step(), number.place() % 2 == 0, number.value()));
+  }
+
+  @Override
   public void addTo(KernelArguments arguments) {
     constants.forEach(arguments::pointer);
     adaptation.forEach(arguments::pointer);
     adaptingThresholds.forEach(arguments::pointer);
     currentConstants.forEach(arguments::pointer);
-    arguments.pointer(afterSpike).int32(currents).int32(range.size()).int32(adapting ? 1 : 0);
+    arguments.pointer(afterSpike).pointer(divergence.buffer()).int32(currents).int32(range.size()).int32(adapting ? 1 : 0);
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.cell.CellCheck;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
@@ -28,6 +29,7 @@ final class DeviceNeurons {
   private final DeviceSynapses synapses;
   private final DeviceCurrents currents;
   private final DeviceCells cells;
+  private final CellCheck check;
   private final DeviceNoise noise;
   private final DeviceStimulus stimulus;
   private final DeviceFeedForward feedForward;
@@ -55,6 +57,8 @@ final class DeviceNeurons {
     blocks = inputs.blocks();
     synapses = inputs.synapses();
     currents = new DeviceCurrents(device, constants.synapses(), range);
+    check = new CellCheck(constants);
+    check.requireStable(range);
     cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
     noise = new DeviceNoise(device, constants.noise(), range, TrialSegments.STEPS, model.learning().noiseInError());
     stimulus = new DeviceStimulus(device, time, range.size());
@@ -137,6 +141,11 @@ final class DeviceNeurons {
     arguments.pointer(potentials).pointer(refractoryUntil).pointer(spikeCounts).pointer(potentialsBeforeReset);
     arguments.int32(refractorySteps).int32(first).int32(last).int32(connected ? 1 : 0);
     kernel.launch(new Launch(blocks.count(), blocks.threads(), synapses.sharedBytes(), connected && blocks.count() > 1), arguments);
+  }
+
+  /** Refuses the cells if their state has diverged in the steps so far. */
+  void requireBounded() {
+    cells.requireBounded(check);
   }
 
   /** Adds the charge of spikes from all ranges; see {@link DeviceSynapses#deliver}. */

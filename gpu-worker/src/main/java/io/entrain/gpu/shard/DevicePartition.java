@@ -215,10 +215,11 @@ class DevicePartition implements Partition {
     }
   }
 
-  /** Waits until all steps have been simulated. */
+  /** Waits until all steps have been simulated, and refuses cells that have diverged in them. */
   final void await() {
     device.synchronise();
     exchange.requireComplete();
+    neurons.requireBounded();
   }
 
   @Override

@@ -17,18 +17,12 @@ import java.lang.foreign.MemorySegment;
 final class DeviceWeights {
   private static final int LANES = PlasticLayout.LANES;
 
-  /** Where the number that reports a divergence has the neuron and the step; see weights.cuh. */
-  private static final int NEURON_SHIFT = 2;
-
-  private static final int STEP_SHIFT = 34;
-  private static final long NO_DIVERGENCE = -1;
-
   private final Device device;
   private final PlasticLayout layout;
   private final DeviceBuffer columns;
   private final DeviceBuffer weights;
   private final DeviceBuffer errors;
-  private final DeviceBuffer divergence;
+  private final DivergenceReport divergence;
   private final DeviceBuffer digest;
   private final DeviceRows rows;
   private final Kernel kernel;
@@ -49,7 +43,7 @@ final class DeviceWeights {
     columns = device.copyOf(layout.columnTable());
     weights = device.copyOf(initial);
     errors = device.reals(layout.range().size(), _ -> Double.NaN);
-    divergence = device.copyOf(new long[] {NO_DIVERGENCE});
+    divergence = DivergenceReport.allocate(device);
     digest = device.copyOf(new long[1]);
     rows = new DeviceRows(device, layout.range().size(), RowPlaces.ofWeights(layout), weights, "copy_weights");
     kernel = device.kernel("weights");
@@ -79,7 +73,7 @@ final class DeviceWeights {
     }
     arguments.clear().pointer(columns).pointer(vectors.r()).pointer(vectors.k()).pointer(learned);
     currents.addBalanced(arguments);
-    arguments.int64(targets).pointer(errors).pointer(divergence).int32(step).int32(code(weightStep));
+    arguments.int64(targets).pointer(errors).pointer(divergence.buffer()).int32(step).int32(code(weightStep));
     kernel.launch(Launch.of(layout.matrices(), LANES, 0), arguments);
   }
 
@@ -99,19 +93,9 @@ final class DeviceWeights {
 
   /** @throws DivergenceException if an error was not finite since the last call */
   void requireFinite() {
-    long[] reported = new long[1];
-    divergence.read(0, MemorySegment.ofArray(reported));
-    if (reported[0] != NO_DIVERGENCE) {
-      divergence.fill((int) NO_DIVERGENCE);
-      int neuron = layout.range().from() + (int) (reported[0] >>> NEURON_SHIFT);
-      double error =
-          switch ((int) reported[0] & 3) {
-            case 0 -> Double.POSITIVE_INFINITY;
-            case 1 -> Double.NEGATIVE_INFINITY;
-            default -> Double.NaN;
-          };
-      throw new DivergenceException(neuron, (int) (reported[0] >>> STEP_SHIFT), error);
-    }
+    divergence.take().ifPresent(error -> {
+      throw new DivergenceException(layout.range().from() + error.place(), error.step(), error.value());
+    });
   }
 
   /** Contribution of the range to the digest of the weights of the network. */
