@@ -13,6 +13,7 @@ import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.SmoothingKernel;
 import io.entrain.recordings.TrialEvents;
+import io.entrain.recordings.TrialSplit;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import io.entrain.recordings.conversion.RepeatedTrials;
 import io.entrain.recordings.conversion.TrialWindows;
@@ -81,7 +82,7 @@ public final class StoredFolds {
       TrialWindows windows = TrialWindows.around(trials.event(event), new Window(0, window.toS() + moreBins * timing.binWidthS()));
       double[] startsS = Arrays.stream(trials.event(Trials.START)).filter(Double::isFinite).toArray();
       return TrialWindows.spanASession(startsS.length == used.length ? startsS : windows.zeroS(), window, 0)
-          && windows.atBorders(Indices.all(used.length), folds).cardinality() > 0;
+          && TrialSplit.keeping(windows.overlap(Indices.all(used.length)), folds).part(TrialSplit.DROPPED).length > 0;
     });
   }
 

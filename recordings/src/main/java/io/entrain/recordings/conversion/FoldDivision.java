@@ -7,6 +7,8 @@ import io.entrain.config.expression.Condition;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.TrialOverlap;
+import io.entrain.recordings.TrialSplit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -124,12 +126,18 @@ final class FoldDivision {
    */
   int[] separate(TaskGroups groups, TrialWindows windows, int[] usual) {
     int[] trials = choice.kept();
-    if (windows.atBorders(trials, usual).isEmpty()) {
+    TrialOverlap overlap = windows.overlap(trials);
+    TrialSplit kept = TrialSplit.keeping(overlap, Vectors.select(usual, trials));
+    if (kept.part(TrialSplit.DROPPED).length == 0) {
       return usual;
     }
-    int[] fold = rule.column() != null ? usual : new FoldBlocks(windows, trials, groups.taskOfTrials(), count).assign(rule.contiguous());
+    TrialSplit split = rule.column() != null
+        ? kept
+        : TrialSplit.inBlocks(overlap, Vectors.select(groups.taskOfTrials(), trials), count, rule.contiguous());
+    int[] fold = new int[usual.length];
+    IntStream.range(0, trials.length).forEach(i -> fold[trials[i]] = split.partOf(i));
     ToLongFunction<int[]> foldsOf = some -> Arrays.stream(Vectors.select(fold, some)).distinct().count();
-    choice.dropIf(windows.atBorders(trials, fold)::get, "the window shares activity with that of a trial in another fold");
+    choice.dropIf(trial -> fold[trial] == TrialSplit.DROPPED, "the window shares activity with that of a trial in another fold");
     groups.dropIf(own -> foldsOf.applyAsLong(own) < 2, _ -> " is left in only one fold, because windows overlap");
     groups.dropWithoutUndisturbed();
     if (2 * choice.kept().length < trials.length || foldsOf.applyAsLong(choice.kept()) < count) {

@@ -3,6 +3,7 @@ package io.entrain.recordings.conversion;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
 import io.entrain.config.expression.Condition;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.session.BinnedRecording;
 import java.util.Arrays;
 import java.util.Map;
@@ -36,9 +37,9 @@ public final class TraceScales {
     Arrays.stream(plan.used()).filter(trial -> plan.fold()[trial] == fold && !Double.isNaN(plan.windows().zeroS()[trial]))
         .forEach(trial -> heldOutS.merge(plan.windows().fromS()[trial], plan.windows().toS()[trial], Math::max));
     return (part, fromS) -> {
-      Map.Entry<Double, Double> window = heldOutS.lowerEntry(fromS + traces.binWidthS() - TrialWindows.ROUNDING_S);
+      Map.Entry<Double, Double> window = heldOutS.lowerEntry(fromS + traces.binWidthS() - TrialOverlap.ROUNDING_S);
       boolean heldOutTrial = !traces.hasOneClock() && plan.task()[part] >= 0 && plan.fold()[part] == fold;
-      return !heldOutTrial && (window == null || window.getValue() <= fromS + TrialWindows.ROUNDING_S);
+      return !heldOutTrial && (window == null || window.getValue() <= fromS + TrialOverlap.ROUNDING_S);
     };
   }
 

@@ -9,6 +9,7 @@ import io.entrain.config.UnknownColumnException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import io.entrain.recordings.session.BinnedRecording;
 import io.entrain.recordings.session.Recording;
@@ -157,7 +158,7 @@ record TrialTimes(Recording recording, String event, double[] zeroS, Window wind
       throw refusal(
           "is %s s in all %d trials, but the spikes have one clock; choose an event on this clock, or give the trials with --trials"
               .formatted(cell(firstS), order.length));
-    } else if (delaysS.length > 1 && Arrays.stream(delaysS).allMatch(delay -> delay > TrialWindows.ROUNDING_S && delay < MAX_DAYS_S)) {
+    } else if (delaysS.length > 1 && Arrays.stream(delaysS).allMatch(delay -> delay > TrialOverlap.ROUNDING_S && delay < MAX_DAYS_S)) {
       throw refusal(
           "is only microseconds after the start_time of every trial. Spreadsheets keep times in days: give the cells a time format, "
               + "or multiply them by 86400");
@@ -222,7 +223,7 @@ record TrialTimes(Recording recording, String event, double[] zeroS, Window wind
 
   private void noteOverlapAndEnd() {
     int[] order = inOrder();
-    long overlapping = IntStream.range(1, order.length).filter(i -> fromS(order[i]) < toS(order[i - 1]) - TrialWindows.ROUNDING_S).count();
+    long overlapping = IntStream.range(1, order.length).filter(i -> fromS(order[i]) < toS(order[i - 1]) - TrialOverlap.ROUNDING_S).count();
     if (overlapping > 0 && haveOneAxis()) {
       notes.add(
           "overlapping-windows: the windows of " + overlapping

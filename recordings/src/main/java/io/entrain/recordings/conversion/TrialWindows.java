@@ -1,14 +1,22 @@
 package io.entrain.recordings.conversion;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.files.JsonFields;
+import io.entrain.recordings.ConvertedRecording;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.TrialEvents;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import io.entrain.recordings.session.BinnedRecording;
 import io.entrain.recordings.session.Recording;
 import io.entrain.recordings.session.SpikeRecording;
 import io.entrain.recordings.session.Trials;
+import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.DoubleSummaryStatistics;
 
 /**
@@ -20,8 +28,6 @@ import java.util.DoubleSummaryStatistics;
  * @param toS the end of this activity, s
  */
 public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
-  /** How much windows may overlap because of rounding, s. */
-  static final double ROUNDING_S = 1e-6;
   /** Beginnings that count from an event of their own trial do not differ by this many windows. */
   private static final double MIN_SESSION_WINDOWS = 3;
 
@@ -50,12 +56,39 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
     // Trials that were cut out beforehand can overlap as well, which only the times in their table show.
     Trials trials = recording.trials();
     double[] startsS = new Trials(trials.table(), trials.secondsPerUnit()).event(Trials.START);
-    double[] usedS = Vectors.select(startsS, times.choice().kept());
-    if (Arrays.stream(usedS).distinct().count() == usedS.length && spanASession(usedS, window, MIN_SESSION_WINDOWS)) {
+    if (areOnOneClock(Vectors.select(startsS, times.choice().kept()), window)) {
       double[] ownS = trials.event(Trials.START);
       return around(Vectors.of(zeroS.length, trial -> zeroS[trial] - ownS[trial] + startsS[trial]), window);
     }
     return around(recording instanceof SpikeRecording ? zeroS : Arrays.stream(zeroS).map(_ -> Double.NaN).toArray(), window);
+  }
+
+  /**
+   * The windows of the trials that a session of a converted recording uses, in the order in which their activity is stored. They are known
+   * if the table of trials has them on the clock of the session.
+   *
+   * @param file the recording, for messages
+   */
+  public static TrialWindows stored(Path file, Session recording, SessionPart session) {
+    double[] tasks = recording.trials().numbers(ConvertedRecording.TASK);
+    int[] used = Indices.sortedBy(Indices.where(session.trials(), trial -> tasks[trial] > 0), trial -> tasks[trial]);
+    Timing timing = recording.timing();
+    Window window = new Window(timing.startS(), timing.startS() + timing.lengthS());
+    TrialWindows unknown = around(Vectors.of(used.length, _ -> Double.NaN), window);
+    if (used.length == 0 || !recording.provenanceTree().has("settings")) {
+      return unknown;
+    }
+    JsonFields settings = recording.settings(file);
+    AttributeTable table = recording.trials().select(used);
+    Trials trials = new Trials(table, TrialEvents.secondsPerUnit(table, settings)[0]);
+    double[] eventsS = trials.event(settings.has(TrialEvents.ALIGNMENT) ? settings.text(TrialEvents.ALIGNMENT) : Trials.START);
+    double[] startsS = trials.event(Trials.START);
+    boolean ownClocks = Arrays.stream(startsS).allMatch(Double::isFinite) && !spanASession(startsS, window, 0);
+    return !ownClocks && areOnOneClock(eventsS, window) ? around(eventsS, window) : unknown;
+  }
+
+  private static boolean areOnOneClock(double[] timesS, Window window) {
+    return Arrays.stream(timesS).distinct().count() == timesS.length && spanASession(timesS, window, MIN_SESSION_WINDOWS);
   }
 
   /** Whether times of trials are far enough apart to be on the clock of a session, and cover at least this many windows. */
@@ -70,22 +103,9 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
     return Indices.sortedBy(trials, trial -> zeroS[trial]);
   }
 
-  boolean overlap(int earlier, int later) {
-    return fromS[later] < toS[earlier] - ROUNDING_S;
-  }
-
-  /** The trials that must be left out so that no two folds share activity: the later one of each such pair. */
-  public BitSet atBorders(int[] trials, int[] fold) {
-    BitSet dropped = new BitSet();
-    int last = -1;
-    for (int trial : inOrder(trials)) {
-      if (last >= 0 && fold[last] != fold[trial] && overlap(last, trial)) {
-        dropped.set(trial);
-      } else {
-        last = trial;
-      }
-    }
-    return dropped;
+  /** Which of these trials share activity. They get new numbers. */
+  public TrialOverlap overlap(int[] trials) {
+    return TrialOverlap.of(Vectors.select(fromS, trials), Vectors.select(toS, trials));
   }
 
   /** For each of these trials, the time around its event up to the nearest windows of other folds; unlimited where there are none. */
@@ -101,7 +121,7 @@ public record TrialWindows(double[] zeroS, double[] fromS, double[] toS) {
       for (int trial : Arrays.copyOfRange(order, first, end)) {
         free[trial] = Double.isNaN(zeroS[trial])
             ? new Window(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY)
-            : new Window(beforeS - zeroS[trial] - ROUNDING_S, afterS - zeroS[trial] + ROUNDING_S);
+            : new Window(beforeS - zeroS[trial] - TrialOverlap.ROUNDING_S, afterS - zeroS[trial] + TrialOverlap.ROUNDING_S);
       }
     }
     return free;

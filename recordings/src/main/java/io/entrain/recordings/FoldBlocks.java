@@ -1,5 +1,6 @@
-package io.entrain.recordings.conversion;
+package io.entrain.recordings;
 
+import io.entrain.attributes.Indices;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,20 +17,23 @@ final class FoldBlocks {
   /** The least such number for a block that ends early, so that a task whose trials follow each other gets into several folds. */
   private static final int MIN_TRIALS_PER_DROPPED = 4;
 
-  private final TrialWindows windows;
+  private final TrialOverlap overlap;
   private final int[] order;
+  /** The place of each trial in this order. */
+  private final int[] rank;
   private final int[] task;
   private final int[] trialsOfTask;
   private final int folds;
 
   /** {@code task}: that of each trial, from 0. */
-  FoldBlocks(TrialWindows windows, int[] trials, int[] task, int folds) {
-    this.windows = windows;
+  FoldBlocks(TrialOverlap overlap, int[] task, int folds) {
+    this.overlap = overlap;
     this.task = task;
     this.folds = folds;
-    order = windows.inOrder(trials);
+    order = overlap.order();
+    rank = Indices.sortedBy(Indices.all(order.length), i -> order[i]);
     trialsOfTask = new int[Arrays.stream(task).max().orElseThrow() + 1];
-    Arrays.stream(trials).forEach(trial -> trialsOfTask[task[trial]]++);
+    Arrays.stream(task).forEach(own -> trialsOfTask[own]++);
   }
 
   /** Returns the fold of each trial, from 0. Each block goes to the fold that has the smallest share of its tasks so far. */
@@ -56,10 +60,12 @@ final class FoldBlocks {
     List<int[]> blocks = new ArrayList<>();
     int first = 0;
     int ofOneTask = 0;
+    int reach = 0;
     for (int next = 1; next < order.length; next++) {
       int own = task[order[next - 1]];
       ofOneTask = next - 1 > first && task[order[next - 2]] == own ? ofOneTask + 1 : 1;
-      boolean gap = !contiguous && !windows.overlap(order[next - 1], order[next]);
+      reach = overlap.overlapping(order[next - 1]).map(trial -> rank[trial]).reduce(reach, Math::max);
+      boolean gap = !contiguous && reach < next;
       boolean sectionEnds = next * sections / order.length > (next - 1) * sections / order.length;
       boolean taskIsFull = trialsOfTask.length > 1
           && ofOneTask >= Math.max(Math.ceilDiv(trialsOfTask[own], folds), MIN_TRIALS_PER_DROPPED * dropped);
@@ -75,8 +81,7 @@ final class FoldBlocks {
   /** How many trials a border between overlapping windows costs on average, rounded up. */
   private int droppedAtBorder() {
     return (int) Math.ceil(
-        IntStream.range(0, order.length)
-            .mapToLong(i -> IntStream.range(i + 1, order.length).takeWhile(later -> windows.overlap(order[i], order[later])).count())
+        Arrays.stream(order).mapToLong(trial -> overlap.overlapping(trial).filter(other -> rank[other] > rank[trial]).count())
             .filter(count -> count > 0).average().orElse(1));
   }
 }
