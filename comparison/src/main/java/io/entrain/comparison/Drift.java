@@ -1,8 +1,10 @@
 package io.entrain.comparison;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.MeanOfOtherTrials.CrossValidated;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.recordings.TrialSplit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +17,8 @@ import java.util.stream.IntStream;
  * stored, and has no influence on a network. All components are sums, so those of pooled sessions are added.
  *
  * <p>The PSTH baseline is cross-validated twice, with interleaved and with contiguous folds. Noise alone can make these scores differ, so
- * the spike counts of trials that are a tenth of the session apart must also be correlated.
+ * the spike counts of trials that are a tenth of the session apart must also be correlated. Interleaved folds need trials that share no
+ * activity, so a trial that overlaps an earlier one that counts is left out.
  *
  * @param covariance the sum of the products of the deviations of such trials from the mean of their task, over all neurons
  * @param covarianceVariance the variance of this sum if the trials are independent
@@ -32,19 +35,26 @@ public record Drift(
 
   /** Measures a session. {@code heldOutFold}: from 1. {@code binMs}: the width of the bins in which responses are scored. */
   static Drift of(SpikeTrains recorded, int heldOutFold, int bins, double binMs) {
-    List<List<Trial>> tasks = IntStream.range(0, recorded.tasks()).mapToObj(task -> recorded.ofTask(task).trials()).toList();
     int inSequence = 0;
-    for (List<Trial> trials : tasks) {
+    for (List<Trial> trials : byTask(recorded)) {
       for (int i = 1; i < trials.size(); i++) {
         inSequence += trials.get(i).fold() == heldOutFold - 1 && trials.get(i - 1).fold() == heldOutFold - 1 ? 1 : 0;
       }
     }
+    int[] all = Indices.all(recorded.trials().size());
+    TrialSplit single = TrialSplit.keeping(recorded.overlap(), all);
+    SpikeTrains apart = recorded.select(Indices.where(all, trial -> single.partOf(trial) != TrialSplit.DROPPED));
+    List<List<Trial>> tasks = byTask(apart);
     List<CrossValidated> scores = MeanOfOtherTrials.crossValidate(
-        List.of(inFolds(recorded, tasks, (i, _) -> i % FOLDS), inFolds(recorded, tasks, (i, count) -> i * FOLDS / count)), bins, binMs);
-    double[] products = laggedProducts(recorded, tasks);
+        List.of(inFolds(apart, tasks, (i, _) -> i % FOLDS), inFolds(apart, tasks, (i, count) -> i * FOLDS / count)), bins, binMs);
+    double[] products = laggedProducts(apart, tasks);
     return new Drift(
         scores.getFirst(), scores.getLast(), Vectors.sum(products), Vectors.dot(products, products),
         recorded.ofFold(heldOutFold).trials().size(), inSequence);
+  }
+
+  private static List<List<Trial>> byTask(SpikeTrains recorded) {
+    return IntStream.range(0, recorded.tasks()).mapToObj(task -> recorded.ofTask(task).trials()).toList();
   }
 
   /** {@code fold}: the fold of a trial, from its index in its task and the number of trials of this task. */
@@ -55,7 +65,8 @@ public record Drift(
         Trial trial = trials.get(i);
         all.add(
             new Trial(
-                trial.task(), fold.applyAsInt(i, trials.size()), trial.timesMs(), trial.neurons(), trial.counts(), trial.observedMs()));
+                trial.task(), fold.applyAsInt(i, trials.size()), trial.timesMs(), trial.neurons(), trial.counts(), trial.observedMs(),
+                trial.startsS()));
       }
     }
     return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), all);

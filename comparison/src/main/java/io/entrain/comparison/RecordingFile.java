@@ -99,7 +99,7 @@ public final class RecordingFile {
   private static SpikeTrains scaled(SpikeTrains recorded, double[] factors) {
     List<Trial> trials = recorded.trials().stream().map(trial -> {
       double[] counts = Vectors.of(trial.neurons().length, i -> trial.count(i) * factors[trial.neurons()[i]]);
-      return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs());
+      return new Trial(trial.task(), trial.fold(), trial.timesMs(), trial.neurons(), counts, trial.observedMs(), trial.startsS());
     }).toList();
     return new SpikeTrains(recorded.neurons(), recorded.periodMs(), recorded.binMs(), trials);
   }

@@ -6,11 +6,14 @@ import io.entrain.files.DataFileException;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.conversion.TrialWindows;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The recorded trials of a session. Those of pooled sessions are read whenever they are needed, so that only a few are in memory.
@@ -21,8 +24,11 @@ public record SessionTrials(SessionPart part, Function<IntPredicate, SpikeTrains
   /** All sessions of a converted recording that has single trials. */
   public static List<SessionTrials> of(Path file, Session recording) {
     List<SessionPart> parts = SessionPart.of(recording);
-    return parts.stream().map(part -> new SessionTrials(part, folds -> read(file, part, folds)))
-        .map(session -> parts.size() == 1 ? session.keptInMemory() : session).toList();
+    return parts.stream().map(part -> {
+      Lazy<double[]> startsS = new Lazy<>(() -> TrialWindows.stored(file, recording, part).fromS());
+      SessionTrials session = new SessionTrials(part, folds -> withStarts(read(file, part, folds), startsS.get()));
+      return parts.size() == 1 ? session.keptInMemory() : session;
+    }).toList();
   }
 
   /** Trials that are a whole recording. */
@@ -52,6 +58,15 @@ public record SessionTrials(SessionPart part, Function<IntPredicate, SpikeTrains
     return trials;
   }
 
+  private static SpikeTrains withStarts(SpikeTrains stored, double[] startsS) {
+    List<Trial> trials = stored.trials();
+    return startsS.length != trials.size() || Arrays.stream(startsS).allMatch(Double::isNaN)
+        ? stored
+        : new SpikeTrains(
+            stored.neurons(), stored.periodMs(), stored.binMs(),
+            IntStream.range(0, startsS.length).mapToObj(i -> trials.get(i).startingAt(startsS[i])).toList());
+  }
+
   /** The trials, with the session's own numbers of neurons, and with the tasks of the whole recording. */
   public SpikeTrains read() {
     return reader.apply(_ -> true);
@@ -70,7 +85,7 @@ public record SessionTrials(SessionPart part, Function<IntPredicate, SpikeTrains
   /** All trials without their activity, which is not read. */
   public SpikeTrains outline() {
     SpikeTrains all = reader.apply(_ -> false);
-    List<Trial> empty = all.trials().stream().map(trial -> Trial.empty(trial.task(), trial.fold())).toList();
+    List<Trial> empty = all.trials().stream().map(Trial::withoutActivity).toList();
     return new SpikeTrains(all.neurons(), all.periodMs(), all.binMs(), empty);
   }
 }

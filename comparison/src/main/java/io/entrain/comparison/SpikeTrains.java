@@ -9,6 +9,8 @@ import io.entrain.hdf5.Hdf5File;
 import io.entrain.recordings.PartlyObserved;
 import io.entrain.recordings.SpikeDatasets;
 import io.entrain.recordings.TrialActivity;
+import io.entrain.recordings.TrialOverlap;
+import io.entrain.recordings.TrialSplit;
 import io.entrain.training.PilotRun;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFile;
@@ -55,14 +57,16 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
    * @param neurons neuron of each spike, from 0
    * @param counts of binned activity: number of spikes in the bin around each time, which may be a fraction; otherwise empty
    * @param observedMs from when and until when each neuron was observed, {@code [2 * neuron + end]}; empty if all were observed throughout
+   * @param startsS when the period begins on the clock of its session, or of each session that a pseudo-trial joins; empty or NaN if this
+   *     is not known
    */
-  public record Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts, double[] observedMs) {
+  public record Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts, double[] observedMs, double[] startsS) {
     /** Times that differ by less are equal, ms. */
     private static final double ROUNDING_MS = 1e-3;
 
     /** A trial in which all neurons were observed throughout. */
     public Trial(int task, int fold, double[] timesMs, int[] neurons, double[] counts) {
-      this(task, fold, timesMs, neurons, counts, new double[0]);
+      this(task, fold, timesMs, neurons, counts, new double[0], new double[0]);
     }
 
     /** A trial with single spikes. */
@@ -88,17 +92,23 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     private Trial everyNth(int step) {
       Trial kept = only(spike -> neurons[spike] % step == 0);
       double[] observed = IntStream.range(0, observedMs.length).filter(i -> i / 2 % step == 0).mapToDouble(i -> observedMs[i]).toArray();
-      return new Trial(task, fold, kept.timesMs, Arrays.stream(kept.neurons).map(neuron -> neuron / step).toArray(), kept.counts, observed);
+      return new Trial(
+          task, fold, kept.timesMs, Arrays.stream(kept.neurons).map(neuron -> neuron / step).toArray(), kept.counts, observed, startsS);
     }
 
     /** The same trial as one of another task. */
     public Trial ofTask(int number) {
-      return new Trial(number, fold, timesMs, neurons, counts, observedMs);
+      return new Trial(number, fold, timesMs, neurons, counts, observedMs, startsS);
+    }
+
+    /** The same trial, whose period begins at this time of its session. */
+    public Trial startingAt(double startS) {
+      return new Trial(task, fold, timesMs, neurons, counts, observedMs, new double[] {startS});
     }
 
     /** The same trial without the spikes outside of these observed times. */
     public Trial observedOnly(double[] boundsMs) {
-      Trial all = new Trial(task, fold, timesMs, neurons, counts, boundsMs);
+      Trial all = new Trial(task, fold, timesMs, neurons, counts, boundsMs, startsS);
       return all.isComplete() ? all : all.only(i -> timesMs[i] >= boundsMs[2 * neurons[i]] && timesMs[i] < boundsMs[2 * neurons[i] + 1]);
     }
 
@@ -106,7 +116,8 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
       Trial kept = only(spike -> timesMs[spike] >= beginMs);
       return new Trial(
           task, fold, Arrays.stream(kept.timesMs).map(time -> time - beginMs).toArray(), kept.neurons, kept.counts,
-          Arrays.stream(observedMs).map(time -> Math.max(0, time - beginMs)).toArray());
+          Arrays.stream(observedMs).map(time -> Math.max(0, time - beginMs)).toArray(),
+          Arrays.stream(startsS).map(startS -> startS + beginMs / 1000).toArray());
     }
 
     private Trial only(IntPredicate chosen) {
@@ -118,11 +129,15 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
       }
       kept = Arrays.copyOf(kept, count);
       double[] keptCounts = counts.length == 0 ? counts : Vectors.select(counts, kept);
-      return new Trial(task, fold, Vectors.select(timesMs, kept), Vectors.select(neurons, kept), keptCounts, observedMs);
+      return new Trial(task, fold, Vectors.select(timesMs, kept), Vectors.select(neurons, kept), keptCounts, observedMs, startsS);
     }
 
     static Trial empty(int task, int fold) {
       return new Trial(task, fold, new double[0], new int[0]);
+    }
+
+    Trial withoutActivity() {
+      return new Trial(task, fold, new double[0], new int[0], new double[0], new double[0], startsS);
     }
 
     /** Whether all neurons are known to have been observed throughout. */
@@ -166,10 +181,32 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     return new SpikeTrains(neurons, periodMs, binMs, antithetic, trials.stream().filter(chosen).toList());
   }
 
-  /** Every second trial of each task, beginning with its first one ({@code parity} 0) or its second one (1). */
+  /** The trials with these indices. */
+  public SpikeTrains select(int[] indices) {
+    return new SpikeTrains(neurons, periodMs, binMs, antithetic, Arrays.stream(indices).mapToObj(trials::get).toList());
+  }
+
+  /** The task of each trial. */
+  public int[] taskOfTrials() {
+    return trials.stream().mapToInt(Trial::task).toArray();
+  }
+
+  /** Which of the trials share activity. */
+  public TrialOverlap overlap() {
+    return TrialOverlap.of(trials.stream().map(Trial::startsS).toList(), periodMs / 1000);
+  }
+
+  /** Divides the trials into parts without common activity: the preferred part of each trial, unless the overlap forbids it. */
+  public TrialSplit divide(int parts, int[] preferred) {
+    return TrialSplit.preferring(overlap(), taskOfTrials(), parts, preferred);
+  }
+
+  /**
+   * One of two halves without common activity. Unless trials overlap, it has every second trial of each task, beginning with its first one
+   * ({@code parity} 0) or its second one (1).
+   */
   public SpikeTrains half(int parity) {
-    int[] seen = new int[tasks()];
-    return select(trial -> seen[trial.task]++ % 2 == parity);
+    return select(divide(2, Arrays.stream(TrialSplit.positionsInTasks(taskOfTrials())).map(i -> i % 2).toArray()).part(parity));
   }
 
   public SpikeTrains ofTask(int task) {
@@ -226,7 +263,8 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     IntStream.range(0, chosen.length).filter(i -> chosen[i] >= 0).forEach(i -> numbers[chosen[i]] = i);
     return new SpikeTrains(chosen.length, periodMs, binMs, antithetic, Parallel.map(trials, trial -> {
       Trial kept = trial.only(spike -> numbers[trial.neurons[spike]] >= 0);
-      return new Trial(trial.task, trial.fold, kept.timesMs, Vectors.select(numbers, kept.neurons), kept.counts);
+      return new Trial(
+          trial.task, trial.fold, kept.timesMs, Vectors.select(numbers, kept.neurons), kept.counts, new double[0], trial.startsS);
     }));
   }
 

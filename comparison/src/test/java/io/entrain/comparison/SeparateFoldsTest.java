@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.CalciumImaging;
+import io.entrain.attributes.Indices;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.SmoothingKernel;
@@ -151,6 +153,21 @@ class SeparateFoldsTest {
     assertApart(convert(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 100 + 0.5 * trial))), FIVE).trials(), 1);
     assertThat(convert(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 0.001 * trial))), FIVE).trials().texts("fold"))
         .startsWith("1", "2", "3").doesNotContain("");
+  }
+
+  private double repetitionsInFile(Recording recording) {
+    convert(recording, FoldRule.interleaved(1)).write(folder.resolve("stored.h5"));
+    SpikeTrains trials = new RecordingFile(folder.resolve("stored.h5")).trials(0).getFirst().read();
+    return trials.overlap().repetitions(Indices.all(trials.trials().size()));
+  }
+
+  @Test
+  void shouldKnowTheOverlapOfStoredTrialsIfTheirTimesAreOnOneClock() {
+    AttributeTable chain = trials(50, trial -> 100 + 0.5 * trial).with("side", Vectors.of(50, trial -> trial % 3));
+    assertThat(repetitionsInFile(spikes(chain, DoubleStream.empty()))).isCloseTo(1.98, within(1e-6));
+    assertThat(repetitionsInFile(bins(50, 20, 0.05).with(new Trials(chain)))).isCloseTo(1.98, within(1e-6));
+    assertThat(repetitionsInFile(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 0.001 * trial))))).isEqualTo(1);
+    assertThat(repetitionsInFile(bins(50, 20, 0.05).with(new Trials(trials(50, trial -> 100 * (trial % 2)))))).isEqualTo(1);
   }
 
   /** A session of 50 trials with one cell, whose activity in the trials of fold 1 is multiplied. */

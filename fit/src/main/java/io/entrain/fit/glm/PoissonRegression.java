@@ -43,9 +43,7 @@ final class PoissonRegression {
 
   /** The weights of each tile of a session. */
   static List<double[]> solve(SessionSamples session, double[] penalties) {
-    double[][] gram = new double[session.size][session.size];
-    session.grams.forEach(half -> Parallel.forEach(gram.length, row -> Vectors.addScaled(gram[row], half[row], 1)));
-    Predictors inverse = Predictors.inverse(gram, penalties);
+    Predictors inverse = Predictors.inverse(session.gram, penalties);
     return Parallel.map(session.means.size(), tile -> new PoissonRegression(session, tile, penalties).solve(inverse));
   }
 

@@ -5,14 +5,17 @@ import static io.entrain.fit.glm.Predictors.TILE;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.TrialSplit;
 import io.entrain.training.experiment.SignalCode;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
  * The predictors and the spike counts in all bins of the training trials of a session. They are kept in blocks of consecutive trials, which
- * belong to two halves in turn, so that neighbouring trials rarely validate each other.
+ * belong to two halves in turn, so that neighbouring trials rarely validate each other. Trials that overlap both halves are in neither.
  */
 final class SessionSamples {
   /** A block has at most so many samples, or a single trial. */
@@ -22,7 +25,8 @@ final class SessionSamples {
   /** Added to the spikes of each unit, so that a silent one has a logarithm of its rate. */
   private static final double PRIOR_SPIKES = 0.5;
 
-  record Block(List<SignalTrial> trials, Predictors predictors, Predictors transposed) {}
+  /** {@code half}: 0, 1 or {@link TrialSplit#DROPPED}. */
+  record Block(int half, List<SignalTrial> trials, Predictors predictors, Predictors transposed) {}
 
   final List<Block> blocks;
   final int size;
@@ -35,26 +39,41 @@ final class SessionSamples {
   /** X'X of each half. */
   final List<double[][]> grams;
 
+  /** X'X of all trials. */
+  final double[][] gram;
+
   SessionSamples(SignalCode code, List<SignalTrial> trials, int[] neurons) {
     this.neurons = neurons;
     size = code.size();
     timing = code.layout().timing();
     double[] timesS = SignalModel.centresS(timing);
     int perBlock = Math.max(1, Math.min(BLOCK_SAMPLES / timing.rows(), trials.size() / MIN_BLOCKS));
-    blocks = Parallel.map(Math.ceilDiv(trials.size(), perBlock), block -> {
-      List<SignalTrial> own = trials.subList(block * perBlock, Math.min(trials.size(), (block + 1) * perBlock));
+    TrialSplit halves = TrialSplit.preferring(
+        SignalTrial.overlap(trials, timing), trials.stream().mapToInt(SignalTrial::task).toArray(), 2,
+        IntStream.range(0, trials.size()).map(trial -> trial / perBlock % 2).toArray());
+    List<int[]> members = IntStream.of(0, 1, TrialSplit.DROPPED).boxed()
+        .flatMap(half -> Arrays.stream(halves.part(half)).boxed().gather(Gatherers.windowFixed(perBlock)))
+        .map(block -> block.stream().mapToInt(Integer::intValue).toArray()).sorted(Comparator.comparingInt(block -> block[0])).toList();
+    blocks = Parallel.map(members, block -> {
+      List<SignalTrial> own = Arrays.stream(block).mapToObj(trials::get).toList();
       Predictors predictors = Predictors
           .of(
               own.stream().flatMap(trial -> Arrays.stream(code.encode(trial.signals().values(), trial.task(), timesS)))
                   .toArray(double[][]::new));
-      return new Block(own, predictors, predictors.transposed());
+      return new Block(halves.partOf(block[0]), own, predictors, predictors.transposed());
     });
-    grams = IntStream.range(0, 2).mapToObj(half -> Predictors.gram(half(half).stream().map(Block::transposed).toList(), size)).toList();
+    grams = List.of(gram(0), gram(1));
+    gram = gram(TrialSplit.DROPPED);
+    grams.forEach(half -> Parallel.forEach(size, row -> Vectors.addScaled(gram[row], half[row], 1)));
     means = Parallel.map(Math.ceilDiv(neurons.length, TILE), this::meanCounts);
   }
 
   List<Block> half(int half) {
-    return IntStream.range(0, blocks.size()).filter(block -> block % 2 == half).mapToObj(blocks::get).toList();
+    return blocks.stream().filter(block -> block.half == half).toList();
+  }
+
+  private double[][] gram(int half) {
+    return Predictors.gram(half(half).stream().map(Block::transposed).toList(), size);
   }
 
   /** The counts of the units of a tile; NaN where they were not observed. */

@@ -6,6 +6,7 @@ import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.TrialSignals;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -37,6 +38,11 @@ public record SignalTrial(int row, TrialSignals.Trial signals, SpikeTrains.Trial
         .mapToObj(
             i -> new SignalTrial(rows[i], signals.of(rows[i]), spikes.trials().get(i)))
         .sorted(Comparator.comparingInt(SignalTrial::row)).toList();
+  }
+
+  /** Which of some trials of one session share activity. */
+  public static TrialOverlap overlap(List<SignalTrial> trials, Timing timing) {
+    return TrialOverlap.of(trials.stream().map(trial -> trial.spikes.startsS()).toList(), timing.lengthS());
   }
 
   public int task() {

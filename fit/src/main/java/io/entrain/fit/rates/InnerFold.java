@@ -1,13 +1,13 @@
 package io.entrain.fit.rates;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
-import java.util.ArrayList;
+import io.entrain.recordings.TrialSplit;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A fold of the cross-validation within the training trials.
@@ -28,21 +28,20 @@ record InnerFold(SpikeTrains trials, Psth training, Psth validation) {
   /** Errors within such a bin have this weight. Without any, the time course within bins would be left to chance. */
   private static final double WITHIN_BIN_WEIGHT = 0.5;
 
-  /** Deals the trials of each task to the folds in turn. There are no folds if no task has trials to spare. */
+  /** Deals the trials of each task to the folds in turn, or in blocks if they overlap. There are none if no task has trials to spare. */
   static List<InnerFold> of(SpikeTrains spikes, int rows, double rowMs) {
-    List<Trial> byTask = spikes.trials().stream().sorted(Comparator.comparingInt(Trial::task)).toList();
-    int[] counts = new int[spikes.tasks()];
-    byTask.forEach(trial -> counts[trial.task()]++);
-    return Parallel.map(Arrays.stream(counts).anyMatch(count -> count > MIN_TRIALS) ? FOLDS : 0, fold -> {
-      List<Trial> training = new ArrayList<>();
-      List<Trial> validation = new ArrayList<>();
-      for (int i = 0; i < byTask.size(); i++) {
-        (i % FOLDS == fold && counts[byTask.get(i).task()] > MIN_TRIALS ? validation : training).add(byTask.get(i));
-      }
+    int[] all = Indices.all(spikes.trials().size());
+    SpikeTrains byTask = spikes.select(Indices.sortedBy(all, trial -> spikes.trials().get(trial).task()));
+    TrialSplit split = byTask.divide(FOLDS, Arrays.stream(all).map(trial -> trial % FOLDS).toArray());
+    List<TrialSplit.Fold> folds = IntStream.range(0, FOLDS).mapToObj(fold -> split.fold(fold, byTask.taskOfTrials(), MIN_TRIALS)).toList();
+    if (folds.stream().allMatch(fold -> fold.validation().length == 0)) {
+      return List.of();
+    }
+    return Parallel.map(folds, fold -> {
+      SpikeTrains training = byTask.select(fold.training());
       return new InnerFold(
-          new SpikeTrains(spikes.neurons(), spikes.periodMs(), spikes.binMs(), training),
-          Psth.of(training, counts.length, spikes.neurons(), rows, rowMs),
-          Psth.of(validation, counts.length, spikes.neurons(), rows, rowMs));
+          training, Psth.of(training.trials(), spikes.tasks(), spikes.neurons(), rows, rowMs),
+          Psth.of(byTask.select(fold.validation()).trials(), spikes.tasks(), spikes.neurons(), rows, rowMs));
     });
   }
 

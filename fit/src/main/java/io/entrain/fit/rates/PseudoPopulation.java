@@ -2,6 +2,7 @@ package io.entrain.fit.rates;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.SpikeTrains.Trial;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recordings.ConvertedRecording.Session;
@@ -151,10 +152,13 @@ final class PseudoPopulation {
 
     List<Spike> spikes = new ArrayList<>();
     double[] observedMs = new double[2 * part.neurons().length];
+    double[] startsS = Vectors.of(sessions.size(), _ -> Double.NaN);
     int first = 0;
-    for (SpikeTrains session : sessions) {
+    for (int member = 0; member < sessions.size(); member++) {
+      SpikeTrains session = sessions.get(member);
       if (index < session.trials().size()) {
         Trial trial = session.trials().get(index);
+        System.arraycopy(trial.startsS(), 0, startsS, member, trial.startsS().length);
         for (int spike = 0; spike < trial.neurons().length; spike++) {
           spikes.add(new Spike(trial.timesMs()[spike], first + trial.neurons()[spike], trial.count(spike)));
         }
@@ -167,6 +171,6 @@ final class PseudoPopulation {
     spikes.sort(Comparator.comparingDouble(Spike::timeMs));
     return new Trial(
         task, 0, spikes.stream().mapToDouble(Spike::timeMs).toArray(), spikes.stream().mapToInt(Spike::neuron).toArray(),
-        binMs() > 0 ? spikes.stream().mapToDouble(Spike::count).toArray() : new double[0], observedMs);
+        binMs() > 0 ? spikes.stream().mapToDouble(Spike::count).toArray() : new double[0], observedMs, startsS);
   }
 }

@@ -60,11 +60,10 @@ public final class StimulatedRates {
     if (stimulated.trials().isEmpty()) {
       return control.withValues((_, _, _) -> 0);
     }
-    List<RateTable> halves = new ArrayList<>();
-    for (int parity = 0; parity < 2 && stimulated.trials().size() > 1; parity++) {
-      RateTable effect = excess(stimulated.half(parity), stimulation, control, binMs);
-      halves.add(residual(effect, control, stimulation, binMs));
-    }
+    List<SpikeTrains> parts = List.of(stimulated.half(0), stimulated.half(1));
+    List<RateTable> halves = parts.stream().anyMatch(part -> part.trials().isEmpty())
+        ? List.of()
+        : parts.stream().map(part -> residual(excess(part, stimulation, control, binMs), control, stimulation, binMs)).toList();
     double during = halves.isEmpty() ? 0 : reliability(halves.getFirst(), halves.getLast(), first, end);
     double after = halves.isEmpty() ? 0 : reliability(halves.getFirst(), halves.getLast(), end, control.bins());
     RateTable measured = excess(trials, stimulation, control, binMs);

@@ -19,6 +19,7 @@ import io.entrain.fit.signals.RateCurve;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SignalLayout;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
@@ -68,6 +69,7 @@ final class SignalScoring {
   private final TimeConfig time;
   private final Timing timing;
   private final List<HeldOut> trials = new ArrayList<>();
+  private final TrialOverlap overlap;
   private final double[] meanRatesHz;
   private final List<RateCurve> curves;
   private final ProgressListener progress;
@@ -86,10 +88,13 @@ final class SignalScoring {
     timing = recording.session().timing();
     int fold = estimates.training().heldOutFold();
     TrialSignals signals = estimates.training().signals();
+    List<TrialOverlap> inSessions = new ArrayList<>();
     for (SessionTrials session : recording.trials(fold)) {
-      SignalTrial.of(recording.session(), session.part(), signals, session.inFold(fold), each -> each == fold)
-          .forEach(trial -> trials.add(new HeldOut(trial, session.part().neurons())));
+      List<SignalTrial> own = SignalTrial.of(recording.session(), session.part(), signals, session.inFold(fold), each -> each == fold);
+      own.forEach(trial -> trials.add(new HeldOut(trial, session.part().neurons())));
+      inSessions.add(SignalTrial.overlap(own, timing));
     }
+    overlap = TrialOverlap.concatenate(inSessions);
     meanRatesHz = estimates.signals().meanRatesHz();
     curves = Parallel.map(List.of(TransferFunctions.stored(files)).subList(0, meanRatesHz.length), RateCurve::new);
     ratesPerMs = new double[units.allNeurons() + config.population().feedForward()];
@@ -116,10 +121,10 @@ final class SignalScoring {
             .map(signal -> signals.get(signal).name()).toList());
   }
 
-  private static SignalScore.Difference difference(double[] first, double[] second) {
+  private SignalScore.Difference difference(double[] first, double[] second) {
     double[] differences = Vectors.difference(first, second);
-    return new SignalScore.Difference(
-        Vectors.sum(differences), Math.sqrt(Vectors.scatter(differences) * differences.length / (differences.length - 1)));
+    double variance = overlap.varianceOfSum(Vectors.centred(differences)) * differences.length / (differences.length - 1);
+    return new SignalScore.Difference(Vectors.sum(differences), Math.sqrt(variance));
   }
 
   /** The denoised PSTH of a fit, the GLM without signals, or their mean. Choosing among them in these trials favours the baseline. */

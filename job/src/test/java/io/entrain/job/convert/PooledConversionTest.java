@@ -71,7 +71,7 @@ class PooledConversionTest {
     for (String dataset : List.of("rates", "fold2/rates", "fold2/held_out")) {
       assertThat(rates(pooled, dataset, 1, 4)).containsExactly(rates(alone, dataset, 1, 1));
     }
-    assertThat(sessions(pooled).getLast().read()).usingRecursiveComparison().isEqualTo(SpikeTrains.read(alone.file()));
+    assertThat(sessions(pooled).getLast().read()).usingRecursiveComparison().isEqualTo(sessions(alone).getFirst().read());
     assertThat(Directories.names(folder)).noneMatch(name -> name.startsWith("."));
   }
 
