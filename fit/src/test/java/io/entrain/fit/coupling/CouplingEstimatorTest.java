@@ -246,7 +246,9 @@ final class CouplingEstimatorTest {
 
   @Test
   void shouldNotTakeStimulatedSpikesForAnEffectOfOthers() {
-    SpikeTrains trials = stimulated(coupled());
+    PoissonNetwork network = coupled();
+    IntStream.rangeClosed(1, 3).forEach(to -> network.couplings[to][0] = 0.6); // without the inhibition, weaker ones show only by luck
+    SpikeTrains trials = stimulated(network);
     int[] signs = IntStream.generate(() -> 1).limit(NEURONS).toArray();
     OptionalDouble tauMs = OptionalDouble.of(PoissonNetwork.TAU_MS);
     Couplings without =
