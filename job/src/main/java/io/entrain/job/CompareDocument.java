@@ -172,8 +172,8 @@ public final class CompareDocument {
         score -> document.detail("").say(
             Words.format(
                 "correlation of fluctuations in held-out trials with those that the weights predict: %.3f (shuffle control %.3f); "
-                    + "couplings estimated from the recording reach %.3f, and shared factors alone %.3f",
-                score.network(), score.chance(), score.couplings(), score.factors())));
+                    + "couplings estimated from the recording reach %.3f, shared factors alone %.3f, and jittered spikes %.3f",
+                score.network(), score.chance(), score.couplings(), score.factors(), score.jitter())));
   }
 
   private static void addScores(CompareJob.Result compared, Document document) {

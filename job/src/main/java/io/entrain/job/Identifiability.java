@@ -36,6 +36,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
 
   private static final String POOR_FIT = "poor_fit";
   private static final String FACTORS = "factors";
+  private static final String JITTER = "jitter";
   private static final String ERROR = "error";
 
   /**
@@ -66,6 +67,9 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
       ObjectNode entry = list.addObject();
       if (!Double.isNaN(each.score.factors())) {
         entry.put(FACTORS, each.score.factors());
+      }
+      if (!Double.isNaN(each.score.jitter())) {
+        entry.put(JITTER, each.score.jitter());
       }
       if (!Double.isNaN(each.score.error())) {
         entry.put(ERROR, each.score.error());

@@ -110,7 +110,7 @@ record SingleTrialCheck(
         DividedWork.ofEvaluation(stored.path(), tasks, task -> tasks.score(task, recording), PHASE, reporter.context());
     List<SingleTrialScore> scores = results.stream().flatMap(result -> result.score().stream()).toList();
     return scores.isEmpty()
-        ? known.withReason("no condition has both trials that were learned and trials that were held out")
+        ? known.withReason("too few trials of a condition were held out to know how single trials differ from their mean")
         : known.with(new CheckpointScore(inputs, SingleTrialScore.mean(scores), poorFit));
   }
 

@@ -48,7 +48,7 @@ final class IdentifiabilityTest {
   }
 
   private void judge(double network) {
-    new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1, 0, 0.002), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(network, 0.001, 0.1, 0, 0, 0.002), false)), "").write(directory);
   }
 
   private Optional<Warning> warning(int loop) {
@@ -93,7 +93,8 @@ final class IdentifiabilityTest {
   @Test
   void shouldKeepTheScoreAndTheFitOfEachCheckpoint() {
     judge(0.08);
-    Identifiability.read(StoredNetwork.in(directory)).with(score(60, new SingleTrialScore(0.01, 0.001, 0.1, Double.NaN, Double.NaN), true))
+    Identifiability.read(StoredNetwork.in(directory))
+        .with(score(60, new SingleTrialScore(0.01, 0.001, 0.1, Double.NaN, Double.NaN, Double.NaN), true))
         .write(directory);
     Identifiability known = Identifiability.read(StoredNetwork.in(directory));
     assertThat(List.of(known.isDetermined(50), known.scores().getLast().poorFit())).containsExactly(true, false);
@@ -130,21 +131,29 @@ final class IdentifiabilityTest {
   /** So it is for independent neurons that share one gain. */
   @Test
   void shouldWarnIfShuffledWeightsPredictAsWell() {
-    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06, Double.NaN, Double.NaN), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.055, 0.06, Double.NaN, Double.NaN, Double.NaN), false)), "")
+        .write(directory);
     assertThat(warning(50).orElseThrow().message()).contains("shuffled ones with 0.055");
   }
 
   @Test
   void shouldWarnIfSharedFactorsPredictAboutAsWell() {
-    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058, Double.NaN), false)), "").write(directory);
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.058, Double.NaN, Double.NaN), false)), "")
+        .write(directory);
 
     assertThat(warning(50).orElseThrow().message()).contains("any connection reach 0.058");
+  }
+
+  @Test
+  void shouldWarnIfJitteredSpikesArePredictedAboutAsWell() {
+    new Identifiability(List.of(score(50, new SingleTrialScore(0.06, 0.001, 0.06, 0.01, 0.055, 0.001), false)), "").write(directory);
+    assertThat(warning(50).orElseThrow().message()).contains("0.055 remains with jittered spikes");
   }
 
   @ParameterizedTest
   @CsvSource({"0.002, 'below it, so more trials could change the result.'", "0.001, below it."})
   void shouldGiveTheRuleAndTheUncertainty(double error, String conclusion) {
-    assertThat(new SingleTrialScore(0.132, 0.05, 0.14, 0.123, error).rule())
+    assertThat(new SingleTrialScore(0.132, 0.05, 0.14, 0.123, 0.1, error).rule())
         .contains("more than r = 0.135", "1.1 times the factor control", "0.003 \u00b1 " + error).endsWith(conclusion);
   }
 }

@@ -1,8 +1,9 @@
 package io.entrain.fit.coupling;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.parallel.Parallel;
+import io.entrain.recordings.TrialOverlap;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
  *
  * @param tasks task of each trial, from 0
  */
-record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks, JointObservation observation) {
+record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks, JointObservation observation, TrialOverlap overlap) {
   static BinnedTrials of(SpikeTrains spikes) {
     int neurons = spikes.neurons();
     JointObservation observation = new JointObservation(spikes);
@@ -20,13 +21,14 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
     List<SpikeCounts> counts = Parallel.map(
         spikes.trials().size(),
         i -> SpikeCounts.of(spikes.trials().get(i), neurons, observation.firstBin(), bins, neuron -> observation.observes(i, neuron)));
-    return new BinnedTrials(neurons, bins, counts, spikes.trials().stream().mapToInt(Trial::task).toArray(), observation);
+    return new BinnedTrials(neurons, bins, counts, spikes.taskOfTrials(), observation, spikes.overlap());
   }
 
   /** The same trials of some neurons, which get new numbers. */
   BinnedTrials select(int[] chosen) {
     return new BinnedTrials(
-        chosen.length, bins, counts.stream().map(all -> all.select(chosen)).toList(), tasks, new JointObservation(observation, chosen));
+        chosen.length, bins, counts.stream().map(all -> all.select(chosen)).toList(), tasks, new JointObservation(observation, chosen),
+        overlap);
   }
 
   int trials() {
@@ -38,6 +40,11 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
     return IntStream.range(0, trials()).filter(trial -> tasks[trial] == task).toArray();
   }
 
+  /** The same among some of the trials. */
+  int[] ofTask(int task, int[] chosen) {
+    return Indices.where(chosen, trial -> tasks[trial] == task);
+  }
+
   /** In how many of these trials each neuron was observed. */
   int[] observed(int[] chosen) {
     return IntStream.range(0, neurons)
@@ -47,8 +54,12 @@ record BinnedTrials(int neurons, int bins, List<SpikeCounts> counts, int[] tasks
 
   /** Mean counts in the trials of a task, [neuron][bin]; 0 if it has none. */
   double[][] mean(int task) {
+    return mean(ofTask(task));
+  }
+
+  /** The same in any trials. */
+  double[][] mean(int[] own) {
     double[][] mean = new double[neurons][bins];
-    int[] own = ofTask(task);
     int[] observed = observed(own);
     Arrays.stream(own).forEach(trial -> counts.get(trial).addTo(mean, neuron -> 1.0 / observed[neuron]));
     return mean;

@@ -2,22 +2,23 @@ package io.entrain.fit.coupling;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.engine.linalg.BitSets;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.coupling.CouplingEstimate.Determined;
 import io.entrain.fit.coupling.CouplingEstimate.NotDetermined;
 import io.entrain.fit.coupling.Regression.Population;
 import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.TrialSplit;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,12 +38,12 @@ public final class CouplingEstimator {
   private static final double[] TIME_CONSTANTS_MS = {20, 40, 80, 160};
   /** Every fifth trial of a task is left out to choose the time constant and the signs. */
   private static final int FOLDS = 5;
-  /** Fewest trials that must be left out, to know how much the prediction differs from trial to trial. */
-  private static final int FEWEST_LEFT_OUT = 4;
   /** With more neurons, the choice is made with the couplings onto so many of them. */
   private static final int MOST_TARGETS = 256;
-  /** By how many standard errors the couplings must predict better than nothing. */
+  /** By how many standard errors the couplings must exceed their jitter control, to exist. */
   private static final double CERTAINTY = 3;
+  /** By how many they must predict better than nothing, to be of use. Couplings of chance predict worse. */
+  private static final double USEFULNESS = 2;
 
   private final BinnedTrials trials;
   private final Optional<StimulatedSpikes> stimulated;
@@ -98,23 +99,33 @@ public final class CouplingEstimator {
   }
 
   private CouplingEstimate estimate() {
-    BitSet leftOut = new BitSet();
-    for (int task : Arrays.stream(trials.tasks()).distinct().toArray()) {
-      int[] ofTask = trials.ofTask(task);
-      IntStream.range(0, ofTask.length).filter(i -> (i + task) % FOLDS == 0).forEach(i -> leftOut.set(ofTask[i]));
-    }
-    IntPredicate fitted = trial -> !leftOut.get(trial);
-    ExpectedCounts expected = new ExpectedCounts(trials, fitted);
-    if (expected.leftOutTrials().length < FEWEST_LEFT_OUT || expected.fluctuatingBins() <= 0) {
+    TrialSplit.Fold fold = leaveOut();
+    ExpectedCounts expected = fitTo(trials, fold);
+    HeldOutResiduals leftOut = new HeldOutResiduals(trials, fold, targets(recorded));
+    if (!leftOut.suffice() || expected.fluctuatingBins() <= 0) {
       return new NotDetermined("too few trials of a condition were recorded to know how single trials differ from the mean");
     }
-    Choice best = recorded < MIN_ALWAYS_SCREENED ? choose(expected, targets(recorded)) : chooseInSample(expected, fitted);
+    Choice best = recorded < MIN_ALWAYS_SCREENED ? choose(expected, leftOut) : chooseInSample(expected, fold);
     if (best == null) {
       return new NotDetermined(
-          "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response; they may be "
-              + "uncoupled, but weak couplings show only in some hundred trials");
+          "the spikes of the neurons do not predict those of the others in single trials, beyond the mean response and slow changes; "
+              + "they may be uncoupled, but weak couplings show only in some hundred trials");
     }
     return new Determined(couplings(best));
+  }
+
+  /** A left-out trial needs another one of its task for its residual, so small tasks give pairs. */
+  private TrialSplit.Fold leaveOut() {
+    int[] tasks = trials.tasks();
+    int[] positions = TrialSplit.positionsInTasks(tasks);
+    Map<Integer, Long> sizes = Arrays.stream(tasks).boxed().collect(Collectors.groupingBy(task -> task, Collectors.counting()));
+    int[] preferred = IntStream.range(0, tasks.length)
+        .map(trial -> (positions[trial] / (sizes.getOrDefault(tasks[trial], 0L) < 2 * FOLDS ? 2 : 1) + tasks[trial]) % FOLDS).toArray();
+    return TrialSplit.preferring(trials.overlap(), tasks, FOLDS, preferred).fold(0);
+  }
+
+  private static ExpectedCounts fitTo(BinnedTrials trials, TrialSplit.Fold fold) {
+    return new ExpectedCounts(trials, BitSets.of(Arrays.stream(fold.training()))::get);
   }
 
   /** The couplings in all trials. Those with stimulations tell nothing of the couplings onto the stimulated neurons. */
@@ -182,6 +193,11 @@ public final class CouplingEstimator {
       return prediction.inBins().explained();
     }
 
+    /** Whether the couplings predict better than nothing, and not only by drift, which the left-out trials share with the others. */
+    boolean predicts() {
+      return explained().value() > USEFULNESS * explained().error() && isCertain(prediction.inBins().beyondJitter());
+    }
+
     boolean isBetterThan(Choice other) {
       return explained().value() > other.explained().value() || isClear(prediction.inWindows().gainOver(other.prediction.inWindows()));
     }
@@ -197,7 +213,8 @@ public final class CouplingEstimator {
    * in long windows: where fast and slow synapses are mixed, single bins favour a short one, which misses much of the lasting effect of a
    * spike. The search ends at a time constant that is certainly worse in both respects.
    */
-  private @Nullable Choice choose(ExpectedCounts expected, int[] targets) {
+  private @Nullable Choice choose(ExpectedCounts expected, HeldOutResiduals leftOut) {
+    int[] targets = leftOut.targets();
     FluctuationCovariance covariance = new FluctuationCovariance(expected);
     @Nullable Choice best = null;
     for (double tauMs : timeConstantsMs) {
@@ -205,12 +222,12 @@ public final class CouplingEstimator {
           ? new Shortlists(population, covariance, tauMs).of(targets)
           : NeuronPairs.rows(targets, trials.neurons());
       Regression regression = Regression.of(population, covariance, tauMs, sources);
-      List<Choice> tried = screenings().stream().map(screened -> tryOut(regression, screened, expected, targets)).toList();
+      List<Choice> tried = screenings().stream().map(screened -> tryOut(regression, screened, leftOut)).toList();
       if (best != null && tried.stream().allMatch(best::isCertainlyBetterThan)) {
         break;
       }
       for (Choice choice : tried) {
-        if (isCertain(choice.explained()) && (best == null || choice.isBetterThan(best))) {
+        if (choice.predicts() && (best == null || choice.isBetterThan(best))) {
           best = choice;
         }
       }
@@ -219,25 +236,26 @@ public final class CouplingEstimator {
   }
 
   /** Each neuron gets one sign, unless couplings of both signs clearly predict better. */
-  private Choice tryOut(Regression regression, boolean screened, ExpectedCounts expected, int[] targets) {
+  private Choice tryOut(Regression regression, boolean screened, HeldOutResiduals leftOut) {
+    int[] targets = leftOut.targets();
     double tauMs = regression.covariance().trace().tauMs;
     SparseMatrix free = Regression.couplings(_ -> regression, targets, knownSigns, screened);
     SparseMatrix signed = Regression.couplings(_ -> regression, targets, signs(free), screened);
     List<List<SynapticWeights>> both = Stream.of(free, signed).map(each -> List.of(SynapticWeights.of(tauMs, each, targets))).toList();
-    List<Prediction.Timescales> predictions = Prediction.ofEach(expected, expected.leftOutTrials(), targets, both);
+    List<Prediction.Timescales> predictions = Prediction.ofEach(leftOut, both);
     boolean oneSign = !isClear(predictions.getFirst().inBins().gainOver(predictions.getLast().inBins()));
     return new Choice(tauMs, screened, oneSign, oneSign ? predictions.getLast() : predictions.getFirst());
   }
 
   /** The same choice with the {@link NeuronSample} only. */
-  private @Nullable Choice chooseInSample(ExpectedCounts expected, IntPredicate fitted) {
+  private @Nullable Choice chooseInSample(ExpectedCounts expected, TrialSplit.Fold fold) {
     int[] targets = targets(recorded);
     int[] sample = NeuronSample.of(trials, expected, targets);
     BinnedTrials ofSample = trials.select(sample);
     int[] signs = Vectors.select(knownSigns, sample);
     int[] positions = Arrays.stream(targets).map(target -> Arrays.binarySearch(sample, target)).toArray();
     return new CouplingEstimator(ofSample, recorded, Optional.empty(), signs, timeConstantsMs)
-        .choose(new ExpectedCounts(ofSample, fitted), positions);
+        .choose(fitTo(ofSample, fold), new HeldOutResiduals(ofSample, fold, positions));
   }
 
   /** Whether regressions are tried with screening, without it, or both. */

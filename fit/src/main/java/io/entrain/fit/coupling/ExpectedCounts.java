@@ -1,5 +1,6 @@
 package io.entrain.fit.coupling;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import java.util.ArrayList;
@@ -12,9 +13,9 @@ import java.util.stream.IntStream;
  * What is expected in each trial: the mean response of its task, and what slowly changes in this response during the session. The rest is
  * fluctuation. Neurons that drift together would otherwise seem to drive one another.
  *
- * <p>The slow changes of a task are the first cosines over its trials, separately for each neuron and bin. They are estimated from some of
- * the trials, and known for all, also for those in between. If the observed neurons change, this is done for each of the strata of
- * {@link JointObservation} in place of each task.
+ * <p>The slow changes of a task are the first cosines over its trials, separately for each neuron and bin. They are fitted to some of the
+ * trials, and say nothing of the others. If the observed neurons change, this is done for each of the strata of {@link JointObservation}
+ * in place of each task.
  */
 final class ExpectedCounts {
   /** One cosine for so many trials: each removes as much of the fluctuations as one trial contains. */
@@ -24,8 +25,8 @@ final class ExpectedCounts {
   /**
    * The mean response, or a change of it.
    *
-   * @param ofTrial its strength in each trial; 0 in trials of other tasks. Over the trials to which it is fitted, the sum of squares is 1,
-   *     and the functions of a task are orthogonal
+   * @param ofTrial its strength in each trial; 0 in trials of other tasks, and in those to which it is not fitted. The sum of squares is
+   *     1, and the functions of a task are orthogonal
    * @param counts sum of the fitted trials, each multiplied by its strength
    */
   record Component(double[] ofTrial, SpikeCounts counts) {}
@@ -43,41 +44,28 @@ final class ExpectedCounts {
     int[] strata = trials.observation().strata();
     List<double[]> functions = new ArrayList<>();
     for (int stratum : Arrays.stream(strata).distinct().sorted().toArray()) {
-      functions.addAll(strengths(IntStream.range(0, strata.length).filter(trial -> strata[trial] == stratum).toArray()));
+      functions.addAll(strengths(Indices.where(strata.length, trial -> strata[trial] == stratum && fitted.test(trial))));
     }
     components = Parallel.map(functions, ofTrial -> new Component(ofTrial, sum(ofTrial)));
   }
 
   /** Orthogonal functions of the trials of a task: a constant, and slow cosines. */
   private List<double[]> strengths(int[] ofTask) {
-    int available = (int) Arrays.stream(ofTask).filter(fitted).count();
     List<double[]> functions = new ArrayList<>();
-    for (int f = 0; f <= Math.min(MOST_COSINES, available / TRIALS_PER_COSINE) && f < available; f++) {
+    for (int f = 0; f <= Math.min(MOST_COSINES, ofTask.length / TRIALS_PER_COSINE) && f < ofTask.length; f++) {
       double[] function = new double[trials.trials()];
       for (int i = 0; i < ofTask.length; i++) {
         function[ofTask[i]] = StrictMath.cos(Math.PI * f * (i + 0.5) / ofTask.length);
       }
-      for (double[] other : functions) {
-        Vectors.addScaled(function, other, -product(function, other));
-      }
-      double norm = Math.sqrt(product(function, function));
-      functions.add(Vectors.divided(function, norm));
+      functions.add(Vectors.divided(function, Math.sqrt(Vectors.dot(function, function))));
     }
     return functions;
-  }
-
-  private double product(double[] one, double[] other) {
-    double sum = 0;
-    for (int trial = 0; trial < one.length; trial++) {
-      sum += fitted.test(trial) ? one[trial] * other[trial] : 0;
-    }
-    return sum;
   }
 
   private SpikeCounts sum(double[] ofTrial) {
     double[][] sum = new double[trials.neurons()][trials.bins()];
     for (int trial = 0; trial < ofTrial.length; trial++) {
-      if (fitted.test(trial) && ofTrial[trial] != 0) {
+      if (ofTrial[trial] != 0) {
         trials.counts().get(trial).addTo(sum, ofTrial[trial]);
       }
     }
@@ -128,13 +116,12 @@ final class ExpectedCounts {
     return (fittedTrials().length - components.size()) * (double) trials.bins();
   }
 
-  /** The other trials in which something is expected, because a trial of their task was fitted. */
-  int[] leftOutTrials() {
-    return IntStream.range(0, trials.trials()).filter(fitted.negate())
-        .filter(trial -> components.stream().anyMatch(component -> component.ofTrial[trial] != 0)).toArray();
+  /** In how many of the fitted trials a spike lies, on average. */
+  double repetitions() {
+    return trials.overlap().repetitions(fittedTrials());
   }
 
-  /** Spikes of a neuron in the bins of a trial, less those that are expected. */
+  /** Spikes of a neuron in the bins of a fitted trial, less those that are expected. */
   double[] fluctuation(int trial, int neuron) {
     double[] counts = new double[trials.bins()];
     trials.counts().get(trial).addTo(counts, neuron, 1);

@@ -33,6 +33,8 @@ final class FluctuationCovariance {
   private final int trials;
 
   private final double samples;
+  /** How often overlapping trials count a bin among the samples. */
+  private final double repetitions;
   /** The covariance of the counts of all neurons, if it was needed. It is the same at each time constant. */
   private @Nullable SparseMatrix ofAllCounts;
   /** The squared counts of the single trials, if they were needed. */
@@ -51,6 +53,7 @@ final class FluctuationCovariance {
     List<SpikeCounts> subtracted = expected.components().stream().map(ExpectedCounts.Component::counts).toList();
     terms = Stream.of(expected.fittedCounts(), changes, subtracted).flatMap(List::stream).toList();
     samples = expected.fluctuatingBins() + (double) changes.size() * bins;
+    repetitions = expected.repetitions();
   }
 
   /** Of all trials, around the responses that are fitted to them. */
@@ -178,7 +181,7 @@ final class FluctuationCovariance {
       }
       double autocovariance = trace.decay / trace.ofSpike * covariance.withRates().get(i, i) * SpikeCounts.BIN_MS;
       double variance = Math.max(0, covariance.ofCounts().get(i, i)) + 2 * Math.max(0, autocovariance);
-      ofIndependent[i] = Math.sqrt(variance / samples) / SpikeCounts.BIN_MS;
+      ofIndependent[i] = Math.sqrt(repetitions * variance / samples) / SpikeCounts.BIN_MS;
     });
     return new CovarianceErrors(ofIndependent, coincidence);
   }

@@ -1,10 +1,12 @@
 package io.entrain.fit.coupling;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import io.entrain.random.RandomStream;
+import io.entrain.recordings.TrialSplit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,25 +18,25 @@ public final class HeldOutTrials {
   /** How often neurons are exchanged to measure chance. */
   private static final int EXCHANGES = 5;
 
-  /** The jackknife leaves out each of so many groups of trials. */
-  private static final int MAX_GROUPS = 20;
-
   private final int neurons;
-  private final ExpectedCounts expected;
-  private final int[] heldOut;
+  private final ExpectedCounts ofTraining;
+  private final HeldOutResiduals heldOut;
   private final int[] targets;
 
   /** @param fold fold that was held out, from 1 */
   public HeldOutTrials(SpikeTrains recorded, int fold) {
     neurons = recorded.neurons();
-    expected = new ExpectedCounts(BinnedTrials.of(recorded), trial -> recorded.trials().get(trial).fold() != fold - 1);
-    heldOut = expected.leftOutTrials();
     targets = CouplingEstimator.targets(neurons);
+    BinnedTrials trials = BinnedTrials.of(recorded);
+    IntPredicate learned = trial -> recorded.trials().get(trial).fold() != fold - 1;
+    ofTraining = new ExpectedCounts(trials, learned);
+    TrialSplit.Fold stored = new TrialSplit.Fold(ofTraining.fittedTrials(), Indices.where(trials.trials(), learned.negate()));
+    heldOut = new HeldOutResiduals(trials, stored, targets);
   }
 
-  /** Whether there are such trials, of tasks that were learned from other trials. */
+  /** Whether there are enough such trials, and others that were learned. */
   public boolean exist() {
-    return heldOut.length > 0;
+    return heldOut.suffice() && ofTraining.fittedTrials().length > 0;
   }
 
   /**
@@ -50,34 +52,53 @@ public final class HeldOutTrials {
     alternatives.add(List.of(SynapticWeights.of(tauMs, couplings, targets)));
     IntStream.range(0, EXCHANGES).mapToObj(number -> RandomStream.of(0, "exchanged-neurons").sequence(0, number).nextPermutation(neurons))
         .forEach(sources -> alternatives.add(network.stream().map(weights -> weights.exchanged(sources, targets)).toList()));
-    FactorControl.of(expected, targets).forEach(weights -> alternatives.add(List.of(weights)));
-    List<Prediction> predictions =
-        Prediction.ofEach(expected, heldOut, targets, alternatives).stream().map(Prediction.Timescales::inBins).toList();
-    int groups = Math.min(MAX_GROUPS, heldOut.length);
-    double[] distances = IntStream.range(0, groups).mapToObj(group -> scoreIn(trial -> trial % groups != group, predictions, Double.NaN))
+    FactorControl.of(ofTraining, targets).forEach(weights -> alternatives.add(List.of(weights)));
+    List<Sums> sums = Prediction.ofEach(heldOut, alternatives).stream().map(each -> new Sums(each.inBins())).toList();
+    int trials = heldOut.trials().length;
+    double[] distances = IntStream.range(0, trials).mapToObj(trial -> score(sums, trial, Double.NaN))
         .mapToDouble(score -> score.network() - score.threshold()).toArray();
-    return scoreIn(_ -> true, predictions, (groups - 1) * Estimate.of(distances).error());
+    return score(sums, Sums.NO_TRIAL, heldOut.errorFactor() * (trials - 1) * Estimate.of(distances).error());
   }
 
-  private SingleTrialScore scoreIn(IntPredicate trials, List<Prediction> predictions, double error) {
-    double[] scores = predictions.stream().mapToDouble(each -> correlation(each, trials)).toArray();
+  /** {@code omitted}: the trial that the jackknife leaves out. */
+  private static SingleTrialScore score(List<Sums> sums, int omitted, double error) {
+    double[] scores = sums.stream().mapToDouble(each -> each.correlation(each.products, omitted)).toArray();
     return new SingleTrialScore(
         scores[0], Arrays.stream(scores, 2, 2 + EXCHANGES).sum() / EXCHANGES, scores[1],
-        Arrays.stream(scores).skip(2 + EXCHANGES).max().orElseThrow(), error);
+        Arrays.stream(scores).skip(2 + EXCHANGES).max().orElseThrow(), sums.getFirst().correlation(sums.getFirst().jittered, omitted),
+        error);
   }
 
-  /** Mean over the neurons that fire. A neuron whose fluctuations are not predicted at all counts as 0. */
-  private double correlation(Prediction prediction, IntPredicate trials) {
-    double[] squares = sums(prediction.squares(), trials);
-    double[] predicted = sums(prediction.ofPredicted(), trials);
-    double[] products = sums(prediction.products(), trials);
-    return IntStream.range(0, targets.length).filter(i -> squares[i] > 0)
-        .mapToDouble(i -> predicted[i] > 0 ? products[i] / Math.sqrt(predicted[i] * squares[i]) : 0).average().orElse(0);
+  /** A sum over trials for each target, from which one trial can be taken out again. */
+  private record Sum(double[][] ofTrials, double[] total) {
+    /** What is left of a sum by rounding if its only term is taken out, relative to the sum. */
+    private static final double ROUNDING = 1e-9;
+
+    Sum(double[][] ofTrials) {
+      this(ofTrials, Vectors.combination(ofTrials, Vectors.of(ofTrials.length, _ -> 1)));
+    }
+
+    double without(int trial, int target) {
+      double rest = total[target] - (trial == Sums.NO_TRIAL ? 0 : ofTrials[trial][target]);
+      return Math.abs(rest) > ROUNDING * Math.abs(total[target]) ? rest : 0;
+    }
   }
 
-  private double[] sums(double[][] ofTrials, IntPredicate trials) {
-    double[] sums = new double[targets.length];
-    IntStream.range(0, ofTrials.length).filter(trials).forEach(trial -> Vectors.addScaled(sums, ofTrials[trial], 1));
-    return sums;
+  /** The sums of a {@link Prediction}. */
+  private record Sums(Sum squares, Sum ofPredicted, Sum products, Sum jittered) {
+    static final int NO_TRIAL = -1;
+
+    Sums(Prediction prediction) {
+      this(
+          new Sum(prediction.squares()), new Sum(prediction.ofPredicted()), new Sum(prediction.products()), new Sum(prediction.jittered()));
+    }
+
+    /** Mean over the neurons that fire. A neuron whose fluctuations are not predicted at all counts as 0. */
+    double correlation(Sum numerator, int omitted) {
+      return IntStream.range(0, squares.total.length).filter(i -> squares.without(omitted, i) > 0).mapToDouble(i -> {
+        double norm = Math.sqrt(ofPredicted.without(omitted, i) * squares.without(omitted, i));
+        return norm > 0 ? numerator.without(omitted, i) / norm : 0;
+      }).average().orElse(0);
+    }
   }
 }

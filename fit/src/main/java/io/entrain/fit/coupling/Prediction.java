@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -17,8 +18,10 @@ import java.util.stream.IntStream;
  * @param squares of the fluctuation
  * @param ofPredicted squares of the prediction
  * @param products of both
+ * @param jittered products of the prediction with the {@link JitterControl} of the fluctuation
+ * @param errorFactor as {@link HeldOutResiduals#errorFactor}
  */
-record Prediction(double[][] squares, double[][] ofPredicted, double[][] products) {
+record Prediction(double[][] squares, double[][] ofPredicted, double[][] products, double[][] jittered, double errorFactor) {
   /** Bins of a window, 240 ms: about as long as perturbations. */
   private static final int WINDOW_BINS = 24;
   /** Short trials are joined up to this length, because short loops hardly use vector instructions. */
@@ -26,22 +29,24 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
 
   /** The predictions of one set of weights for single bins, and for the sums in windows of {@link #WINDOW_BINS}. */
   record Timescales(Prediction inBins, Prediction inWindows) {
-    private void set(int trial, int target, double[] fluctuation, double[] prediction) {
-      inBins.set(trial, target, fluctuation, prediction);
-      inWindows.set(trial, target, windowSums(fluctuation, WINDOW_BINS), windowSums(prediction, WINDOW_BINS));
+    private void set(int trial, int target, double[] fluctuation, double[] control, double[] prediction) {
+      inBins.set(trial, target, fluctuation, control, prediction);
+      inWindows.set(
+          trial, target, windowSums(fluctuation, WINDOW_BINS), windowSums(control, WINDOW_BINS), windowSums(prediction, WINDOW_BINS));
     }
   }
 
   /**
-   * Predicts some of the trials with alternative weights. The fluctuations and their traces take most of the time, and are computed once.
+   * Predicts held-out trials with alternative weights. The fluctuations and their traces take most of the time, and are computed once.
    *
-   * @param targets neurons that are predicted
    * @param alternatives for each one, weights whose effects are summed, with a row for each target: rate per trace, or current per trace if
    *     only the correlation matters
    */
-  static List<Timescales> ofEach(ExpectedCounts expected, int[] trials, int[] targets, List<List<SynapticWeights>> alternatives) {
-    List<Timescales> predictions =
-        alternatives.stream().map(_ -> new Timescales(empty(trials.length, targets.length), empty(trials.length, targets.length))).toList();
+  static List<Timescales> ofEach(HeldOutResiduals heldOut, List<List<SynapticWeights>> alternatives) {
+    ExpectedCounts expected = heldOut.expected();
+    int[] trials = heldOut.trials();
+    int[] targets = heldOut.targets();
+    List<Timescales> predictions = alternatives.stream().map(_ -> new Timescales(empty(heldOut), empty(heldOut))).toList();
     List<List<Inputs>> inputs = alternatives.stream().map(weights -> weights.stream().map(Inputs::of).toList()).toList();
     IntStream sources = inputs.stream().flatMap(List::stream).flatMap(each -> Arrays.stream(each.sources)).flatMapToInt(Arrays::stream);
     int[] needed = BitSets.of(IntStream.concat(Arrays.stream(targets), sources)).stream().toArray();
@@ -54,6 +59,12 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
       for (int neuron : needed) {
         actual[neuron] = Arrays.stream(own).mapToObj(trial -> expected.fluctuation(trial, neuron)).toArray(double[][]::new);
       }
+      double[][][] controls = new double[targets.length][own.length][];
+      for (int i = 0; i < targets.length; i++) {
+        for (int trial = 0; trial < own.length; trial++) {
+          controls[i][trial] = heldOut.jitter().of(actual[targets[i]][trial], own[trial], i);
+        }
+      }
       Map<Double, double[][]> traces = new HashMap<>();
       for (int alternative = 0; alternative < inputs.size(); alternative++) { // the traces of one alternative stay in the cache
         for (int i = 0; i < targets.length; i++) {
@@ -65,7 +76,7 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
           for (int trial = 0; trial < own.length; trial++) {
             if (expected.observes(own[trial], targets[i])) {
               double[] ofTrial = Arrays.copyOfRange(predicted, trial * bins, (trial + 1) * bins);
-              predictions.get(alternative).set(first + trial, i, actual[targets[i]][trial], ofTrial);
+              predictions.get(alternative).set(first + trial, i, actual[targets[i]][trial], controls[i][trial], ofTrial);
             }
           }
         }
@@ -74,14 +85,16 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return predictions;
   }
 
-  private static Prediction empty(int trials, int targets) {
-    return new Prediction(new double[trials][targets], new double[trials][targets], new double[trials][targets]);
+  private static Prediction empty(HeldOutResiduals heldOut) {
+    Supplier<double[][]> sums = () -> new double[heldOut.trials().length][heldOut.targets().length];
+    return new Prediction(sums.get(), sums.get(), sums.get(), sums.get(), heldOut.errorFactor());
   }
 
-  private void set(int trial, int target, double[] fluctuation, double[] prediction) {
+  private void set(int trial, int target, double[] fluctuation, double[] control, double[] prediction) {
     squares[trial][target] = Vectors.dot(fluctuation, fluctuation);
     ofPredicted[trial][target] = Vectors.dot(prediction, prediction);
     products[trial][target] = Vectors.dot(prediction, fluctuation);
+    jittered[trial][target] = Vectors.dot(prediction, control);
   }
 
   /** The traces of each neuron, trial after trial. {@code fluctuations}: {@code [neuron][trial][bin]}. */
@@ -136,11 +149,17 @@ record Prediction(double[][] squares, double[][] ofPredicted, double[][] product
     return shareOfFluctuations(Vectors.difference(explainedInTrials(), other.explainedInTrials()));
   }
 
+  /** The product of the prediction with the fluctuations, beyond that with their jitter control, as a share of their squares. */
+  Share beyondJitter() {
+    return shareOfFluctuations(Vectors.of(squares.length, trial -> Vectors.sum(products[trial]) - Vectors.sum(jittered[trial])));
+  }
+
   private double[] explainedInTrials() {
     return Vectors.of(squares.length, trial -> 2 * Vectors.sum(products[trial]) - Vectors.sum(ofPredicted[trial]));
   }
 
   private Share shareOfFluctuations(double[] parts) {
-    return Share.of(parts, Arrays.stream(squares).mapToDouble(Vectors::sum).toArray());
+    Share ifIndependent = Share.of(parts, Arrays.stream(squares).mapToDouble(Vectors::sum).toArray());
+    return new Share(ifIndependent.value(), errorFactor * ifIndependent.error());
   }
 }

@@ -8,8 +8,10 @@ import org.junit.jupiter.api.Test;
 
 final class PredictionTest {
   /** Two trials of one neuron: a good prediction and a bad one. */
-  private static final Prediction MIXED = new Prediction(new double[][] {{10}, {10}}, new double[][] {{4}, {4}}, new double[][] {{4}, {1}});
-  private static final Prediction NONE = new Prediction(new double[][] {{10}, {10}}, new double[2][1], new double[2][1]);
+  private static final Prediction MIXED =
+      new Prediction(new double[][] {{10}, {10}}, new double[][] {{4}, {4}}, new double[][] {{4}, {1}}, new double[2][1], 1);
+  private static final Prediction NONE =
+      new Prediction(new double[][] {{10}, {10}}, new double[2][1], new double[2][1], new double[2][1], 1);
 
   @Test
   void shouldGiveTheExplainedShareWithItsError() {

@@ -27,7 +27,7 @@ public record ConnectivityTasks(TaskRecording recording, int heldOutFold, List<S
    */
   public record Session(int index, String name, double tauMs, SparseMatrix couplings, List<SynapticWeights> weights) {}
 
-  /** {@code score}: empty if no task has both training trials and held-out ones. */
+  /** {@code score}: empty if too few trials were held out. */
   public record Result(Optional<SingleTrialScore> score) {}
 
   @Override

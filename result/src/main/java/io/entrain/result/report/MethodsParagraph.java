@@ -32,7 +32,7 @@ final class MethodsParagraph {
             + "not physiological");
     clauses.add(
         "a connectivity check asked whether the weights predict the residuals of held-out single trials better than shuffled weights, "
-            + "and than shared factors without connections");
+            + "better than shared factors without connections, and better than after jittering the predicted spikes");
     clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.check())).toList()));
     if (!perturbations.isEmpty()) {
       clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));

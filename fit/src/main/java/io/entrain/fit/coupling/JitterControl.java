@@ -1,0 +1,85 @@
+package io.entrain.fit.coupling;
+
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.recordings.TrialOverlap.Neighbour;
+import io.entrain.recordings.TrialSplit;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The part of a held-out residual that needs no connection, because it does not depend on when the neuron fires within a short window. It
+ * is the expected residual after interval jitter: the spikes of each window are placed anew, in proportion to the PSTH.
+ *
+ * <p>Weights predict this part wherever rates drift, however irregularly, since the training trials have the same drift. They also predict
+ * the responses to the events of overlapping trials, which come at other times in each trial, so the PSTH includes these.
+ */
+final class JitterControl {
+  /** 240 ms, in which a synapse has most of its effect. */
+  private static final int WINDOW_BINS = 24;
+
+  /** The responses to other events count this much: a PSTH blurs them, and the events of trials that were dropped are not known. */
+  private static final double NEIGHBOUR_WEIGHT = 1.5;
+
+  private final BinnedTrials trials;
+  private final int firstBin;
+  /** The PSTHs of the training trials, {@code [task][target][bin]}. */
+  private final List<double[][]> psths;
+  /** The mean of what overlapping trials add to a held-out trial, in the same shape. Residuals are without it. */
+  private final List<double[][]> meansOfNeighbours;
+
+  JitterControl(BinnedTrials trials, TrialSplit.Fold fold, int[] targets) {
+    this.trials = trials;
+    firstBin = trials.observation().firstBin();
+    int tasks = Arrays.stream(trials.tasks()).max().orElse(0) + 1;
+    psths = Parallel.map(tasks, task -> {
+      double[][] mean = trials.mean(trials.ofTask(task, fold.training()));
+      return Arrays.stream(targets).mapToObj(target -> mean[target]).toArray(double[][]::new);
+    });
+    meansOfNeighbours = Parallel.map(tasks, task -> {
+      int[] own = trials.ofTask(task, fold.validation());
+      double[][] mean = new double[targets.length][trials.bins()];
+      for (int i = 0; i < targets.length; i++) {
+        for (int trial : own) {
+          addNeighbours(mean[i], trial, i, 1.0 / own.length);
+        }
+      }
+      return mean;
+    });
+  }
+
+  /** Adds the responses of a target to the events of the trials that overlap a trial. */
+  private void addNeighbours(double[] counts, int trial, int target, double factor) {
+    for (Neighbour other : trials.overlap().neighbours().get(trial)) {
+      double[] psth = psths.get(trials.tasks()[other.trial()])[target];
+      double mean = Vectors.sum(psth) / (psth.length - firstBin);
+      int lag = (int) Math.rint(1000 * other.lagS() / SpikeCounts.BIN_MS);
+      for (int bin = firstBin + Math.max(0, lag); bin < psth.length + Math.min(0, lag); bin++) {
+        counts[bin] += NEIGHBOUR_WEIGHT * factor * (psth[bin - lag] - mean);
+      }
+    }
+  }
+
+  /** What jitter leaves of the residual of a held-out trial. {@code target}: the position of the neuron among the targets. */
+  double[] of(double[] residual, int trial, int target) {
+    double[] psth = psths.get(trials.tasks()[trial])[target];
+    double[] left = Vectors.divided(meansOfNeighbours.get(trials.tasks()[trial])[target], -1);
+    addNeighbours(left, trial, target, 1);
+    int bins = residual.length - firstBin;
+    int windows = Math.max(1, Math.round((float) bins / WINDOW_BINS));
+    for (int window = 0; window < windows; window++) {
+      int from = firstBin + window * bins / windows;
+      int to = firstBin + (window + 1) * bins / windows;
+      double excess = 0;
+      double expected = 0;
+      for (int bin = from; bin < to; bin++) {
+        excess += residual[bin] - left[bin];
+        expected += psth[bin];
+      }
+      for (int bin = from; bin < to; bin++) {
+        left[bin] += expected > 0 ? excess * psth[bin] / expected : excess / (to - from);
+      }
+    }
+    return left;
+  }
+}
