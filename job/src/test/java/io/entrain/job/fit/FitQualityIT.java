@@ -84,7 +84,7 @@ class FitQualityIT {
     assertThat(network.fanoFactor()).isCloseTo(10 / 6.0, within(0.2));
     assertThat(network.noiseCorrelationMatch()).isGreaterThan(0.9);
     assertThat(fit.results().score().explained().value()).isGreaterThan(0.9);
-    assertThat(fit.singleTrials().orElseThrow()).matches(score -> score.exceedsChance() && !score.isDetermined());
+    assertThat(fit.singleTrials()).as("a check, which needs couplings").isEmpty();
   }
 
   @Test
