@@ -3,6 +3,7 @@ package io.entrain.comparison;
 import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
+import io.entrain.recordings.TrialOverlap;
 import io.entrain.training.TrialBatch;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The noise in the mean over trials is estimated from these changes, not from the differences between all trials. So neurons that slowly
  * change during a session, or are lost, do not count as noisy.
+ *
+ * <p>Trials that overlap have their common spikes in different bins. So only the noise of the mean over the bins depends on the overlap.
  *
  * <p>Antithetic trials have less noise in their mean than these changes suggest. It cancels in the product of two independent halves.
  *
@@ -32,8 +35,10 @@ final class BinnedSpikes {
   private final double[][] sums;
   private final double[][] last;
 
-  /** The sums of every second trial; null unless the trials are antithetic. */
-  private final double @Nullable [][] halfSums;
+  /** The sums of every second trial. Only simulated trials are halved, which never overlap. */
+  private final double[][] halfSums;
+  /** For each task, the factor by which overlap makes the noise of the mean over bins larger than the changes show. */
+  private final double[] overlapFactors;
   /** For each series, sum of the mean square of the changes between successive trials, and of their variance. */
   private final double[] squaresOfChanges;
   private final double[] variancesOfChanges;
@@ -56,7 +61,8 @@ final class BinnedSpikes {
     Arrays.stream(last).forEach(ofBins -> Arrays.fill(ofBins, Double.NaN));
     squaresOfChanges = new double[tasks * neurons];
     variancesOfChanges = new double[tasks * neurons];
-    halfSums = withNoise && spikes.antithetic() ? new double[tasks * neurons][bins] : null;
+    halfSums = new double[withNoise ? tasks * neurons : 0][bins];
+    overlapFactors = Vectors.of(withNoise ? tasks : 0, task -> overlapFactor(spikes.ofTask(task).overlap()));
     Parallel.forEach(tasks, task -> {
       double[][] counts = new double[neurons][bins];
       List<Trial> own = spikes.ofTask(task).trials();
@@ -67,7 +73,7 @@ final class BinnedSpikes {
         if (withNoise) {
           addChanges(trial, counts);
         }
-        if (halfSums != null && index % 2 == 1) {
+        if (withNoise && index % 2 == 1) {
           addTo(halfSums, trial, counts);
         }
       }
@@ -77,6 +83,12 @@ final class BinnedSpikes {
         sums[series][bin] *= (double) trials[series] / Math.max(1, observed[series][bin]);
       }
     }
+  }
+
+  /** A spike that lies in several trials counts in their mean as often, and cancels in the change between two of them. */
+  private static double overlapFactor(TrialOverlap overlap) {
+    double shared = IntStream.range(1, overlap.trials()).mapToDouble(trial -> overlap.share(trial - 1, trial)).average().orElse(0);
+    return overlap.repetitions(overlap.order()) / (1 - shared);
   }
 
   /** The {@link #sum} and the number of {@link #trials} of each series. */
@@ -244,6 +256,14 @@ final class BinnedSpikes {
     return terms;
   }
 
+  /** A sample of the noise in the {@link #mean} of simulated trials, from the difference of their halves; 0 for a single trial. */
+  double[] noiseSample(int series) {
+    double all = trials(series);
+    int inHalf = trials(series) / 2;
+    double scale = inHalf == 0 ? 0 : 1 / Math.sqrt(inHalf * (all - inHalf));
+    return Vectors.of(bins, bin -> scale * (halfSums[series][bin] - inHalf / all * sums[series][bin]));
+  }
+
   /** Variance of the mean over the trials. */
   double variance(int series) {
     return variance(sums[series]) / ((double) trials(series) * trials(series));
@@ -251,7 +271,9 @@ final class BinnedSpikes {
 
   /** Variance of the mean over infinitely many trials, without bias; it may be negative. NaN if there is only one trial. */
   double signalVariance(int series) {
-    return variance(series) - noiseOfMean(variancesOfChanges, series);
+    double noise = noiseOfMean(variancesOfChanges, series);
+    double ofMeanOverBins = noiseOfMean(squaresOfChanges, series) - noise;
+    return variance(series) - noise + (overlapFactors[series / neurons] - 1) * ofMeanOverBins;
   }
 
   /** Mean over the bins of the squared difference between the numbers of spikes that both have in a trial on average, without bias. */
@@ -271,7 +293,7 @@ final class BinnedSpikes {
   }
 
   private double meanSquare(int series) {
-    if (halfSums != null) {
+    if (spikes.antithetic()) {
       double[] half = halfSums[series];
       int inHalf = trials(series) / 2;
       return (meanProduct(half, sums[series]) - meanProduct(half, half)) / inHalf / (trials(series) - inHalf);

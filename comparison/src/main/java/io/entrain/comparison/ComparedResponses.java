@@ -64,10 +64,10 @@ public record ComparedResponses(
 
   private static <K> SequencedMap<K, ResponseVariances> joinVariances(
       NeuronSets sessions, List<? extends Map<K, ResponseVariances>> parts) {
-    ResponseVariances none = new ResponseVariances(0, List.of());
     SequencedMap<K, ResponseVariances> joined = new LinkedHashMap<>();
     for (K key : parts.getFirst().keySet()) {
-      joined.put(key, ResponseVariances.join(sessions, parts.stream().map(part -> part.getOrDefault(key, none)).toList()));
+      joined
+          .put(key, ResponseVariances.join(sessions, parts.stream().map(part -> part.getOrDefault(key, ResponseVariances.NONE)).toList()));
     }
     return joined;
   }

@@ -1,6 +1,8 @@
 package io.entrain.comparison;
 
+import io.entrain.attributes.Indices;
 import io.entrain.comparison.VarianceShare.Share;
+import io.entrain.recordings.TrialOverlap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,8 +11,14 @@ import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The variances of the responses in a group of recorded trials, from which the shares of any set of neurons follow. */
-record ResponseVariances(int trialCount, List<Series> series) {
+/**
+ * The variances of the responses in a group of recorded trials, from which the shares of any set of neurons follow.
+ *
+ * @param overlap that of the trials, which are numbered task by task
+ */
+record ResponseVariances(TrialOverlap overlap, List<Series> series) {
+  static final ResponseVariances NONE = new ResponseVariances(TrialOverlap.concatenate(List.of()), List.of());
+
   /** The response of a neuron in a task with several trials: its variance, the part that is not noise, and what explains this part. */
   record Series(int neuron, double total, double signal, double byNetwork, double byMean, double byDenoised, PairedDifference paired) {
     /** The same series in a recording of several sessions. */
@@ -26,8 +34,10 @@ record ResponseVariances(int trialCount, List<Series> series) {
     List<PairedDifference> paired = denoised == null
         ? Collections.nCopies(responses.tasks() * responses.neurons(), PairedDifference.NONE)
         : PairedDifference.of(responses, denoised, trainingTrials);
+    int[] tasks = recorded.spikes().taskOfTrials();
+    SpikeTrains byTask = recorded.spikes().select(Indices.sortedBy(Indices.all(tasks.length), trial -> tasks[trial]));
     return new ResponseVariances(
-        recorded.spikes().trials().size(), recorded.repeatedSeries().mapToObj(
+        byTask.overlap(), recorded.repeatedSeries().mapToObj(
             one -> new Series(
                 one % responses.neurons(), recorded.variance(one), recorded.signalVariance(one), responses.explained(one),
                 recorded.explained(baselines.mean(), one), recorded.explained(denoised, one), paired.get(one)))
@@ -41,9 +51,9 @@ record ResponseVariances(int trialCount, List<Series> series) {
       for (Series one : parts.get(session).series) {
         all.add(one.pooled(sessions.sets().get(session)[one.neuron], trials));
       }
-      trials += parts.get(session).trialCount;
+      trials += parts.get(session).overlap.trials();
     }
-    return new ResponseVariances(trials, all);
+    return new ResponseVariances(TrialOverlap.concatenate(parts.stream().map(ResponseVariances::overlap).toList()), all);
   }
 
   /** The shares of each group of neurons, in descending order of their names. {@code groups}: that of each neuron. */
@@ -51,11 +61,11 @@ record ResponseVariances(int trialCount, List<Series> series) {
     Map<String, List<Series>> byGroup = series.stream().collect(Collectors.groupingBy(one -> groups.get(one.neuron)));
     Map<String, Integer> sizes = groups.stream().limit(neurons).collect(Collectors.toMap(name -> name, _ -> 1, Integer::sum));
     return new TreeSet<>(groups).descendingSet().stream().map(name -> {
-      ResponseVariances own = new ResponseVariances(trialCount, byGroup.getOrDefault(name, List.of()));
+      ResponseVariances own = new ResponseVariances(overlap, byGroup.getOrDefault(name, List.of()));
       return new VarianceShare(
-          trials, trialCount, name, sizes.getOrDefault(name, 0), Share.of(own.values(Series::signal), own.values(Series::total)),
+          trials, overlap.trials(), name, sizes.getOrDefault(name, 0), Share.of(own.values(Series::signal), own.values(Series::total)),
           own.ofSignal(Series::byNetwork), own.ofSignal(Series::byMean), own.ofSignal(Series::byDenoised),
-          PairedDifference.share(own.series, trialCount),
+          PairedDifference.share(own.series, overlap),
           new VarianceShare.OfTotal(own.ofTotal(Series::byNetwork), own.ofTotal(Series::byMean), own.ofTotal(Series::byDenoised)));
     }).toList();
   }

@@ -74,7 +74,7 @@ class PairedDifferenceTest {
     assertThat(Math.sqrt(variance) / spread).isBetween(0.8, 1.25);
   }
 
-  /** With two trials of each task, the product of their noises dominates, which the delta method counts twice. */
+  /** With two trials of each task, the variance is a noisy estimate, whose lower bound raises its mean. */
   @ParameterizedTest
   @CsvSource({"20, 0.3, 0, 1.25", "20, 0.3, 0.4, 1.25", "4, 1, 0, 1.6"})
   void shouldGiveTheSpreadOverRepeatedSimulations(int simulated, double noise, double sharedNoise, double maxRatio) {
