@@ -21,7 +21,8 @@ Table = dict[str, Row]
 DECIMALS = {
     "fold": 0, "seed": 0, "units": 0, "conditions": 0, "trials": 0, "psth": 1, "reference": 1, "denoised": 1, "targets": 1, "network": 1,
     "error": 1, "loss": 1, "fine_targets": 1, "fine_network": 1, "runaways": 0, "worst_fano": 2,
-    "rate_error": 1, "single_trials": 3, "factor_control": 3, "fano": 2, "correlations": 2, "shared": 2,
+    "rate_error": 1, "single_trials": 3, "factor_control": 3, "jitter_control": 3, "check_needs": 3,
+    "fano": 2, "correlations": 2, "shared": 2,
     "seconds": 0, "cpu_seconds": 0, "memory_mb": 0, "hidden": 0, "no_recurrence": 1, "no_outputs": 1, "shift_loss": 1,
     "difference": 1, "paired_error": 1}
 SHOWN = {
@@ -54,6 +55,7 @@ def scores(fit: Fit) -> Row:
     with (fit.network / "comparison.csv").open(newline="") as file:
         model_hz = np.array([float(neuron["model_hz"]) for neuron in csv.DictReader(file)])
     single_trials = json.loads((fit.network / "single-trials.json").read_text())["scores"]
+    check = json.loads((fit.network / "fit.json").read_text()).get("single_trials") or {}
 
     def percent(name: str, part: str = "value") -> float:
         value = score.get(name, {}).get(part)
@@ -67,7 +69,8 @@ def scores(fit: Fit) -> Row:
         "difference": percent("denoised_difference"), "paired_error": percent("denoised_difference", "error"),
         "rate_error": reference.rate_error(trials, model_hz, fit.fold),
         "single_trials": single_trials[-1]["network"] if single_trials else math.nan,
-        "factor_control": single_trials[-1].get("factors", math.nan) if single_trials else math.nan, **variability(fit),
+        "factor_control": single_trials[-1].get("factors", math.nan) if single_trials else math.nan,
+        "jitter_control": check.get("jitter", math.nan), "check_needs": check.get("needed", math.nan), **variability(fit),
         "seconds": done["seconds"], "cpu_seconds": done["cpu_seconds"], "memory_mb": done["memory_mb"],
         **ablation(done["result"].get("ablation") or {})}
 
