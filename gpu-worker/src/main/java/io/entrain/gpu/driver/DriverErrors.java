@@ -16,8 +16,12 @@ final class DriverErrors {
           entry(223, "compiling PTX is disabled: unset CUDA_DISABLE_PTX_JIT and CUDA_DISABLE_JIT"),
           entry(702, "the system limits the time of kernels on this GPU: use one that drives no display, or raise TdrDelay on Windows"),
           entry(720, "a kernel needs all multiprocessors of the GPU: unset CUDA_MPS_ACTIVE_THREAD_PERCENTAGE, or do without MPS"),
-          entry(802, "a service of the driver is not running: on a machine with NVSwitch, start nvidia-fabricmanager in the driver's version"),
-          entry(803, "libcuda and the kernel module have different versions: reboot after an update, and use the host's libcuda in a container"),
+          entry(
+              802,
+              "a service of the driver is not running: on a machine with NVSwitch, start nvidia-fabricmanager in the driver's version"),
+          entry(
+              803,
+              "libcuda and the kernel module have different versions: reboot after an update, and use the host's libcuda in a container"),
           entry(804, "this GPU does not support the libcuda of cuda-compat: remove that from the library path, or update the driver"),
           entry(999, "on Linux, the module nvidia-uvm may not be loaded: run 'nvidia-modprobe -u -c=0' as root, or reboot"));
 
