@@ -262,16 +262,16 @@ class FittedNetwork(Experiment):
     def connectivity_check(self) -> Optional[Record]:
         """Whether the weights predict the residuals of held-out single trials. None if that was not checked for the current weights.
 
-        It has their ``correlation``, those of the ``shuffle_control`` and of the ``factor_control``, and whether the check has ``passed``.
-        To pass, the correlation must reach the ``threshold``; ``error`` is the standard error of their difference.
+        It has their ``correlation``, those of the ``shuffle_control``, the ``factor_control`` and the ``jitter_control``, and whether the
+        check has ``passed``. To pass, the correlation must reach the ``threshold``; ``error`` is the standard error of their difference.
         A value that the fit has not stored is None.
         """
         found = alignment.read_json(self.directory / "fit.json").get("single_trials") if self._state("fit.json") == "current" else None
         if not found:
             return None
         return Record(
-            correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), passed=found.determined,
-            threshold=found.get("threshold"), error=found.get("error"))
+            correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), jitter_control=found.get("jitter"),
+            passed=found.determined, threshold=found.get("threshold"), error=found.get("error"))
 
     @property
     def ablation(self) -> Optional[Record]:
@@ -459,7 +459,7 @@ def fit(
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison
-    network minus denoised baseline: +0.2 ± 0.6 points
+    network minus denoised baseline: +0.2 ± 0.5 points
     noise-corrected R² 99.2 % (PSTH baseline 96.5 %, denoised baseline 99.1 %)
     """
     named = [] if recording is None else [os.fspath(recording)]
