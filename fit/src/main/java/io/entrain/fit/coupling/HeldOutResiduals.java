@@ -22,7 +22,7 @@ final class HeldOutResiduals {
     expected = new ExpectedCounts(all, BitSets.of(Arrays.stream(fold.validation()))::get);
     trials = expected.fittedTrials();
     this.targets = targets;
-    jitter = new JitterControl(all, fold, targets);
+    jitter = new JitterControl(all, fold, targets, expected);
   }
 
   /** Whether the trials are enough to judge weights. The only trial of a task is its own mean, and does not count. */

@@ -1,11 +1,13 @@
 package io.entrain.fit.coupling;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.recordings.TrialOverlap.Neighbour;
 import io.entrain.recordings.TrialSplit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 
 /**
  * The part of a held-out residual that needs no connection, because it does not depend on when the neuron fires within a short window. It
@@ -21,14 +23,20 @@ final class JitterControl {
   /** The responses to other events count this much: a PSTH blurs them, and the events of trials that were dropped are not known. */
   private static final double NEIGHBOUR_WEIGHT = 1.5;
 
+  /** The strength of these responses is measured in so many held-out trials before and after a trial, because it can drift. */
+  private static final int NEARBY_TRIALS = 4;
+
   private final BinnedTrials trials;
   private final int firstBin;
   /** The PSTHs of the training trials, {@code [task][target][bin]}. */
   private final List<double[][]> psths;
   /** The mean of what overlapping trials add to a held-out trial, in the same shape. Residuals are without it. */
   private final List<double[][]> meansOfNeighbours;
+  /** How many times as strong as in the PSTH the responses to other events are, but at least 1: {@code [target][trial]}. */
+  private final List<double[]> strengths;
 
-  JitterControl(BinnedTrials trials, TrialSplit.Fold fold, int[] targets) {
+  /** {@code heldOut}: gives the residuals of the trials that the fold leaves out. */
+  JitterControl(BinnedTrials trials, TrialSplit.Fold fold, int[] targets, ExpectedCounts heldOut) {
     this.trials = trials;
     firstBin = trials.observation().firstBin();
     int tasks = Arrays.stream(trials.tasks()).max().orElse(0) + 1;
@@ -46,6 +54,34 @@ final class JitterControl {
       }
       return mean;
     });
+    int[] overlapping = Indices.where(heldOut.fittedTrials(), trial -> !trials.overlap().neighbours().get(trial).isEmpty());
+    strengths = Parallel.map(targets.length, i -> strengths(overlapping, i, trial -> heldOut.fluctuation(trial, targets[i])));
+  }
+
+  /** Regresses the residuals of a target on its responses to other events, in the trials near each of some trials. */
+  private double[] strengths(int[] chosen, int target, IntFunction<double[]> residuals) {
+    double[] products = new double[chosen.length];
+    double[] squares = new double[chosen.length];
+    for (int i = 0; i < chosen.length; i++) {
+      double[] responses = ofNeighbours(chosen[i], target);
+      products[i] = Vectors.dot(responses, residuals.apply(chosen[i]));
+      squares[i] = Vectors.dot(responses, responses);
+    }
+    double[] found = Vectors.of(trials.trials(), _ -> 1);
+    for (int i = 0; i < chosen.length; i++) {
+      int from = Math.max(0, i - NEARBY_TRIALS);
+      int to = Math.min(chosen.length, i + NEARBY_TRIALS + 1);
+      double square = Arrays.stream(squares, from, to).sum();
+      found[chosen[i]] = square > 0 ? Math.max(1, Arrays.stream(products, from, to).sum() / square) : 1;
+    }
+    return found;
+  }
+
+  /** What the events of overlapping trials add to the residual of a held-out trial, if their responses are those of the PSTH. */
+  private double[] ofNeighbours(int trial, int target) {
+    double[] responses = Vectors.divided(meansOfNeighbours.get(trials.tasks()[trial])[target], -1);
+    addNeighbours(responses, trial, target, 1);
+    return responses;
   }
 
   /** Adds the responses of a target to the events of the trials that overlap a trial. */
@@ -55,7 +91,7 @@ final class JitterControl {
       double mean = Vectors.sum(psth) / (psth.length - firstBin);
       int lag = (int) Math.rint(1000 * other.lagS() / SpikeCounts.BIN_MS);
       for (int bin = firstBin + Math.max(0, lag); bin < psth.length + Math.min(0, lag); bin++) {
-        counts[bin] += NEIGHBOUR_WEIGHT * factor * (psth[bin - lag] - mean);
+        counts[bin] += factor * (psth[bin - lag] - mean);
       }
     }
   }
@@ -63,8 +99,7 @@ final class JitterControl {
   /** What jitter leaves of the residual of a held-out trial. {@code target}: the position of the neuron among the targets. */
   double[] of(double[] residual, int trial, int target) {
     double[] psth = psths.get(trials.tasks()[trial])[target];
-    double[] left = Vectors.divided(meansOfNeighbours.get(trials.tasks()[trial])[target], -1);
-    addNeighbours(left, trial, target, 1);
+    double[] left = Vectors.divided(ofNeighbours(trial, target), 1 / (NEIGHBOUR_WEIGHT * strengths.get(target)[trial]));
     int bins = residual.length - firstBin;
     int windows = Math.max(1, Math.round((float) bins / WINDOW_BINS));
     for (int window = 0; window < windows; window++) {

@@ -50,6 +50,13 @@ class KnownConnectivityIT {
     assertThat(check(convert(new SimulatedSession(1, 3 * TRIALS, spacing, drift), Folds.INTERLEAVED), 1)).isEmpty();
   }
 
+  /** Early trials respond to the events of their neighbours much more strongly than the PSTH says. */
+  @Test
+  void shouldFindNoCouplingsIfOverlappingResponsesFade() {
+    SimulatedSession session = new SimulatedSession(1, TRIALS, Spacing.IRREGULAR_OVERLAP, Drift.FADING_RESPONSES);
+    assertThat(check(convert(session, Folds.CONTIGUOUS), 2)).isEmpty();
+  }
+
   @Test
   void shouldNotSeeTheCouplingsOfTheTrainingTrialsInAHeldOutBlock() {
     SimulatedSession session = new SimulatedSession(1, TRIALS, Spacing.APART, Drift.NONE).coupled(0.5, trial -> trial >= TRIALS / 4);

@@ -55,7 +55,10 @@ final class SimulatedSession {
 
   /** How the logarithms of the rates change during the session. */
   enum Drift {
-    NONE, LINEAR, STEP, SHARED_WALK, SEPARATE_WALKS, WALKS_OF_RESPONSES
+    NONE, LINEAR, STEP, SHARED_WALK, SEPARATE_WALKS, WALKS_OF_RESPONSES,
+
+    /** Responses begin four times as strong as otherwise, and have nearly vanished at the end. */
+    FADING_RESPONSES
   }
 
   private final SplittableRandom random;
@@ -110,7 +113,7 @@ final class SimulatedSession {
       trial += trial + 1 < trials && step * STEP_MS >= eventsMs[trial + 1] - 200 ? 1 : 0;
       for (int unit = UNITS - 1; unit >= 0; unit--) {
         double gain = gains[unit][trial];
-        double rateHz = 12 * (drift == Drift.WALKS_OF_RESPONSES ? 1 : gain) + gain * responsesHz[unit][step];
+        double rateHz = 12 * (drift == Drift.WALKS_OF_RESPONSES || drift == Drift.FADING_RESPONSES ? 1 : gain) + gain * responsesHz[unit][step];
         double input = unit >= UNITS / 2 && coupledTrials.test(trial) ? coupling * traces[unit - UNITS / 2] : 0;
         boolean fires = random.nextDouble() < rateHz * STEP_MS / 1000 + input;
         traces[unit] = decay * traces[unit] + (fires ? 1 - decay : 0);
@@ -150,6 +153,7 @@ final class SimulatedSession {
         case SHARED_WALK -> loading * shared[trial];
         case SEPARATE_WALKS -> own[trial];
         case WALKS_OF_RESPONSES -> 1.5 * own[trial];
+        case FADING_RESPONSES -> Math.log(4.2 - 4.0 * trial / trials);
       }));
     }).toArray(double[][]::new);
   }
