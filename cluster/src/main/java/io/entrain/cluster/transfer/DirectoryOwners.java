@@ -104,7 +104,7 @@ public record DirectoryOwners(ConfinedRoots roots) {
       throw new TransferException(
           TransferException.Reason.FORBIDDEN,
           ("%s belongs to %s, " + advice).formatted(
-              SafeText.printable(nameOf(PortablePaths.text(root().relativize(files.top())), caller)),
+              SafeText.printable(nameOf(files.name(), caller)),
               SafeText.printable(files.owner().filter(owner -> !owner.isEmpty()).orElse("the holder of the cluster's token")),
               caller.name()));
     });
@@ -179,10 +179,11 @@ public record DirectoryOwners(ConfinedRoots roots) {
   public Listed share(String directory, Caller caller, String person, boolean allowed) {
     Path top = requireOwn(directory, caller);
     AccessList.requireName(person);
-    Path writers = new Ownership(root(), top).shares();
+    Ownership files = new Ownership(root(), top);
+    Path writers = files.shares();
     if (allowed) {
       Directories.create(writers);
-      AtomicFile.writeText(writers.resolve(person), "");
+      AtomicFile.writeText(writers.resolve(person), files.name());
     } else {
       Directories.remove(writers.resolve(person));
     }
@@ -206,8 +207,10 @@ public record DirectoryOwners(ConfinedRoots roots) {
 
   /** The root can have folders that the nodes may not read, such as {@code lost+found}. */
   private List<String> sharedWith(Path top) {
-    Path shares = new Ownership(root(), top).shares();
-    return Files.isDirectory(shares) ? Directories.names(shares).stream().filter(FileTree::isName).toList() : List.of();
+    Ownership files = new Ownership(root(), top);
+    return Files.isDirectory(files.shares())
+        ? Directories.names(files.shares()).stream().filter(FileTree::isName).filter(files::isSharedWith).toList()
+        : List.of();
   }
 
   private static Stream<Path> folders(Path parent) {

@@ -198,6 +198,15 @@ class ApiAccessTest {
   }
 
   @Test
+  void shouldNotShareTheCopyOfASharedDirectory() throws IOException {
+    Files.createDirectory(root.resolve("copied"));
+    assertThat(shareCopied("chief", "ben", false)).isEqualTo(200);
+    Files.copy(root.resolve("copied/.writers/ben"), Files.createDirectories(root.resolve("second/.writers")).resolve("ben"));
+    assertThat(status("ben", "directory?name=copied")).isEqualTo(200);
+    assertThat(status("ben", "directory?name=second")).isEqualTo(403);
+  }
+
+  @Test
   void shouldLetPeopleWorkInADirectoryWithoutAnOwnerOnlyIfItIsShared() throws IOException {
     Files.writeString(Files.createDirectory(root.resolve("copied")).resolve("session.h5"), "spikes");
     Files.writeString(root.resolve("loose.h5"), "spikes");

@@ -1,5 +1,7 @@
 package io.entrain.result.provenance;
 
+import io.entrain.files.PortablePaths;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,13 +32,28 @@ public record Ownership(Path root, Path top) {
         : Optional.of("").filter(_ -> Files.exists(top.resolve(CLUSTER_MARK)));
   }
 
-  /** The folder with an empty file for each person with whom the owner shares the directory. */
+  /** The folder with a file for each person with whom the owner shares the directory. It contains the {@link #name}. */
   public Path shares() {
     return top.resolve(".writers");
   }
 
   /** Whether a person may use the files. The cluster's token, whose name is empty, may use all. */
   public boolean admits(String person) {
-    return person.isEmpty() || owner().filter(person::equals).isPresent() || Files.exists(shares().resolve(person));
+    return person.isEmpty() || owner().filter(person::equals).isPresent() || isSharedWith(person);
+  }
+
+  /** The path of the directory in the root. */
+  public String name() {
+    return PortablePaths.text(root.relativize(top));
+  }
+
+  /** A share that names another directory has come with a copy of that one. An empty one names no other. */
+  public boolean isSharedWith(String person) {
+    try {
+      String named = Files.readString(shares().resolve(person));
+      return named.isEmpty() || named.equals(name());
+    } catch (IOException _) {
+      return false;
+    }
   }
 }
