@@ -105,6 +105,16 @@ class ScriptTest(unittest.TestCase):
         self.assertRaises(entrain.EntrainError, old.init, rates=-RATES, bin="20ms")
         self.assertEqual(old.param, new.param)
 
+    def test_should_forget_the_roles_of_other_neurons_but_not_the_columns_of_the_user(self) -> None:
+        network, table = entrain.open("roles", seed=1), Path("roles", "neurons.csv")
+        network.init(rates=RATES[:, :, :16], bin="20ms", hold_out_neurons=[1, 2])
+        written = table.read_text(encoding="utf-8")
+        table.write_text(written.replace("role", "area"), encoding="utf-8")
+        self.assertRaisesRegex(entrain.EntrainError, "has 16 rows", network.init, rates=RATES[:, :, :8], bin="20ms")
+        table.write_text(written, encoding="utf-8")
+        network.init(rates=RATES[:, :, :8], bin="20ms")
+        self.assertFalse(table.exists())
+
     def test_should_refuse_an_embedding_with_an_option_that_is_left_out(self) -> None:
         given = small(nloops=80, trials=10)
         entrain.embed("embedded", RATES, **given)

@@ -104,10 +104,19 @@ public final class NeuronAttributes {
     Optional<TargetPlan.Recording> recording = plan.recording();
     Optional<AttributeTable> recorded =
         recording.map(TargetPlan.Recording::source).map(TargetSource::files).flatMap(files -> ConvertedRecording.neurons(files.getFirst()));
-    return recorded.isPresent()
-        ? withOwnColumns(recorded.get().select(recording.orElseThrow().tables().columnOfNeuron()), directory)
-        : withoutHidden(directory).filter(table -> table.rows() == neurons).orElseGet(() -> read(directory, neurons, notes))
-            .without(RecordedUnits.COLUMN);
+    if (recorded.isPresent()) {
+      return withOwnColumns(recorded.get().select(recording.orElseThrow().tables().columnOfNeuron()), directory);
+    }
+    return withoutHidden(directory).filter(table -> table.rows() == neurons)
+        .orElseGet(() -> isLeftOver(directory, neurons) ? AttributeTable.ofRows(neurons) : read(directory, neurons, notes))
+        .without(RecordedUnits.COLUMN);
+  }
+
+  /** Whether the file has only the columns that an earlier initialisation has made up, and for another number of neurons. */
+  private static boolean isLeftOver(Path directory, int neurons) {
+    AttributeTable stored = stored(directory);
+    return Files.exists(directory.resolve(ExperimentFiles.PARAMETERS)) && stored.rows() != neurons
+        && List.of(NUMBER, NeuronRole.COLUMN, RecordedUnits.COLUMN).containsAll(stored.columns());
   }
 
   /**
