@@ -113,7 +113,8 @@ final class SimulatedSession {
       trial += trial + 1 < trials && step * STEP_MS >= eventsMs[trial + 1] - 200 ? 1 : 0;
       for (int unit = UNITS - 1; unit >= 0; unit--) {
         double gain = gains[unit][trial];
-        double rateHz = 12 * (drift == Drift.WALKS_OF_RESPONSES || drift == Drift.FADING_RESPONSES ? 1 : gain) + gain * responsesHz[unit][step];
+        double rateHz =
+            12 * (drift == Drift.WALKS_OF_RESPONSES || drift == Drift.FADING_RESPONSES ? 1 : gain) + gain * responsesHz[unit][step];
         double input = unit >= UNITS / 2 && coupledTrials.test(trial) ? coupling * traces[unit - UNITS / 2] : 0;
         boolean fires = random.nextDouble() < rateHz * STEP_MS / 1000 + input;
         traces[unit] = decay * traces[unit] + (fires ? 1 - decay : 0);
