@@ -270,8 +270,8 @@ class FittedNetwork(Experiment):
         if not found:
             return None
         return Record(
-            correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"), jitter_control=found.get("jitter"),
-            passed=found.determined, threshold=found.get("threshold"), error=found.get("error"))
+            correlation=found.network, shuffle_control=found.chance, factor_control=found.get("factors"),
+            jitter_control=found.get("jitter"), passed=found.determined, threshold=found.get("threshold"), error=found.get("error"))
 
     @property
     def ablation(self) -> Optional[Record]:
