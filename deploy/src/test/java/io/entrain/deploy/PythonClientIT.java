@@ -76,7 +76,7 @@ class PythonClientIT {
     String output = run(
         environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
         "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding", "test_signals",
-        "test_side_by_side.OwnResultsTest");
+        "test_side_by_side.OwnResultsTest.test_should_have_every_call_in_the_test_side_by_side");
     assertThat(output).endsWith("OK\n");
   }
 
@@ -90,6 +90,13 @@ class PythonClientIT {
   void shouldGiveEachCallSideBySideWhatItGivesAlone() throws IOException, InterruptedException {
     Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
     assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "EveryCallTest")).endsWith("OK\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldKeepTheResultOfACallFromLaterCalls() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
+    assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "OwnResultsTest")).endsWith("OK\n");
   }
 
   @Test
