@@ -33,6 +33,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the Python client of an unpacked distribution. */
 @DisabledOnOs(OS.WINDOWS)
@@ -68,16 +70,19 @@ class PythonClientIT {
     return output;
   }
 
-  /** In one Python, so that they share its engine. */
-  @Test
-  void shouldPassTheTestsOfNetworksAndTheirResults() throws IOException, InterruptedException {
+  /** Several modules in each Python, so that they share its engine. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test_client test_stored test_pulses test_kept_files test_experiment",
+        "test_pooling test_stimulations test_arrays test_cells test_embedding test_signals "
+            + "test_side_by_side.OwnResultsTest.test_should_have_every_call_in_the_test_side_by_side"
+      })
+  void shouldPassTheTestsOfNetworksAndTheirResults(String modules) throws IOException, InterruptedException {
     Map<String, String> environment = Map.of(
         "ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION, "PYTHONPATH", folder.resolve("python") + ":" + TESTS);
-    String output = run(
-        environment, python, "-m", "unittest", "test_client", "test_stored", "test_pulses", "test_kept_files", "test_experiment",
-        "test_pooling", "test_stimulations", "test_arrays", "test_cells", "test_embedding", "test_signals",
-        "test_side_by_side.OwnResultsTest.test_should_have_every_call_in_the_test_side_by_side");
-    assertThat(output).endsWith("OK\n");
+    String[] command = Stream.concat(Stream.of(python, "-m", "unittest"), Stream.of(modules.split(" "))).toArray(String[]::new);
+    assertThat(run(environment, command)).endsWith("OK\n");
   }
 
   @Test
