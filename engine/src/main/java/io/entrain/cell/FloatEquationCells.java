@@ -33,6 +33,7 @@ final class FloatEquationCells implements FloatCells {
   private final FloatCurrentKernel currentKernel = FloatCurrentKernel.create();
   private final FloatEquationState state;
   private final FloatEquationCheck check;
+  private final FloatStabilityCheck stability;
   private final float[][] stored;
   private final float[][] computed;
   private final Instruction[] beginProgram;
@@ -66,6 +67,7 @@ final class FloatEquationCells implements FloatCells {
     beginProgram = state.kernel.translate(equations.begin());
     stepProgram = state.kernel.translate(equations.step());
     resetProgram = state.kernel.translate(equations.reset());
+    stability = new FloatStabilityCheck(state, stepProgram, equations.states(), faults);
     compared = equations.states().stream().filter(CellEquations.State::compared).mapToInt(CellEquations.State::variable).toArray();
     needsCrossing = new boolean[range.size()];
     lastStepAbove = new int[range.size()];
@@ -106,7 +108,7 @@ final class FloatEquationCells implements FloatCells {
       int size = Math.min(CHUNK, end - from);
       if (step % INSPECTION_STEPS == 1) {
         state.flush(from, size);
-        check.requireStable(stepProgram, from, size, step, step / INSPECTION_STEPS);
+        stability.requireStable(from, size, step, step / INSPECTION_STEPS);
       }
       check.step(stepProgram, from, size);
       int first = next;

@@ -10,15 +10,9 @@ import io.entrain.engine.synapse.FloatNeuronArrays;
 import java.util.Arrays;
 import java.util.List;
 
-/** Refuses cells that are written as equations if their state diverges during a trial, or if their steps become unstable. */
+/** Refuses cells that are written as equations if their state diverges during a trial. */
 final class FloatEquationCheck {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
-
-  /** The relative change of a variable from which its slope is computed. It is far above the rounding errors. */
-  private static final float SHIFT = 1f / 256;
-
-  /** Below a slope of -1, each step overshoots by more than the one before. */
-  private static final float MIN_SLOPE = -1.01f;
 
   /** The potential leaves a singularity by so many units in the last place. */
   private static final int ESCAPE_ULPS = 8;
@@ -26,7 +20,6 @@ final class FloatEquationCheck {
   private final FloatEquationState state;
   private final float[][] computed;
   private final State[] states;
-  private final State[] integrated;
   private final CellFaults faults;
 
   /** Not zero for the neurons in the kernel whose state is beyond its limits after {@link #step}, and the first of these. */
@@ -34,20 +27,12 @@ final class FloatEquationCheck {
 
   private int firstExcess;
 
-  private final float[] next;
-  private final float[] shift;
-  private final float[] slopes;
-
   FloatEquationCheck(FloatEquationState state, List<State> states, CellFaults faults) {
     this.state = state;
     this.faults = faults;
     computed = state.kernel.variables;
     this.states = states.toArray(State[]::new);
-    integrated = states.stream().filter(State::integrated).toArray(State[]::new);
     excess = new float[computed[POTENTIAL].length];
-    next = excess.clone();
-    shift = excess.clone();
-    slopes = excess.clone();
   }
 
   /**
@@ -109,48 +94,6 @@ final class FloatEquationCheck {
   void requireBounded(int index, int neuron, int step) {
     for (State each : states) {
       faults.checkVariable(neuron, step, each.name(), computed[each.variable()][index], computed[INPUT][index]);
-    }
-  }
-
-  /**
-   * Measures how the next step answers a small change of one variable, whose time constant can depend on the state. A change in both
-   * directions must overshoot, so that a jump of the equations does not count. Overwrites the kernel, but not the stored state.
-   *
-   * @param turn chooses the variable
-   */
-  void requireStable(Instruction[] program, int from, int size, int step, int turn) {
-    if (integrated.length == 0) {
-      return;
-    }
-    State chosen = integrated[turn % integrated.length];
-    state.load(from, size);
-    FloatEquationKernel.run(program, size);
-    System.arraycopy(computed[chosen.variable()], 0, next, 0, size);
-    Arrays.fill(slopes, 0, size, Float.NEGATIVE_INFINITY);
-    for (int sign = 1; sign >= -1; sign -= 2) {
-      raiseSlopes(program, chosen.variable(), sign * SHIFT, from, size);
-      int unstable = 0;
-      while (unstable < size && !(slopes[unstable] < MIN_SLOPE)) {
-        unstable++;
-      }
-      if (unstable == size) {
-        return;
-      } else if (sign < 0) {
-        throw faults.tooFast(from + unstable, step, chosen.name(), slopes[unstable]);
-      }
-    }
-  }
-
-  private void raiseSlopes(Instruction[] program, int variable, float relativeShift, int from, int size) {
-    float[] values = computed[variable];
-    state.load(from, size);
-    for (int i = 0; i < size; i++) {
-      shift[i] = relativeShift * Math.max(Math.abs(values[i]), Math.abs(next[i]));
-      values[i] += shift[i];
-    }
-    FloatEquationKernel.run(program, size);
-    for (int i = 0; i < size; i++) {
-      slopes[i] = Math.max(slopes[i], (values[i] - next[i]) / shift[i]);
     }
   }
 }

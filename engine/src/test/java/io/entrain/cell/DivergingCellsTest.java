@@ -57,6 +57,24 @@ class DivergingCellsTest {
     assertThat(SingleCell.of(model).inDoublePrecision(1000, _ -> 1.5).spikes()).hasSizeGreaterThan(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"min(max(v - w, -1), 1)", "(2/(1 + exp(2*(w - v))) - 1)", "(v - w)/(1 + abs(v - w))"})
+  void shouldRefuseAFastVariableWhoseDerivativeSaturates(String derivative) {
+    assertRefused(SingleCell.of(follower(derivative, 0.1)), "the time constant of w in neuron 1 is 0.1");
+  }
+
+  /** The steps of the first one overshoot, but by less each time. The second one has no time constant, and only changes its direction. */
+  @ParameterizedTest
+  @ValueSource(strings = {"min(max(v - w, -1), 1)", "(v - w)/abs(v - w)"})
+  void shouldAcceptStepsThatLeapOverAnEquilibriumWithoutGrowing(String derivative) {
+    assertThat(SingleCell.of(follower(derivative, 0.3)).inSinglePrecision(1000, _ -> 1.5).spikes()).hasSizeGreaterThan(3);
+    assertThat(SingleCell.of(follower(derivative, 0.3)).inDoublePrecision(1000, _ -> 1.5).spikes()).hasSizeGreaterThan(3);
+  }
+
+  private static String follower(String derivative, double tauMs) {
+    return "state.w = -7.5, step = \"" + LEAKY + "; dw/dt = " + derivative + "/(" + tauMs + " ms)\"";
+  }
+
   @Test
   void shouldAcceptAPotentialThatFollowsAHugeInput() {
     SingleCell.Trace trace = SingleCell.of("step = \"" + LEAKY + "\"").inSinglePrecision(1000, step -> step < 100 ? -1e6 : 1.5);
