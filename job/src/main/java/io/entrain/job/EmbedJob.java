@@ -214,8 +214,8 @@ public final class EmbedJob {
     if (explainsNothing(rates)) {
       reporter.warn(
           Warning.Kind.FAILED_FIT,
-          "This embedding has failed: the trained neurons explain nothing of the recorded rates. Train longer with `nloops`, or use other "
-              + "parameters in a new directory.");
+          "This embedding has failed: the trained neurons explain nothing of the recorded rates. Train longer with `nloops`, or use a new "
+              + "directory, in which Entrain chooses the network unless you give it parameters.");
     }
     AnalyseRequest analyse = new AnalyseRequest();
     analyse.directories = List.of(directory);
