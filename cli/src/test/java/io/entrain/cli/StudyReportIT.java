@@ -98,7 +98,7 @@ class StudyReportIT {
     Path directory = copyOfStudy(command + figures + fit.length()).resolve(fit).normalize();
     String json = command.equals("perturb")
         ? CommandRun.succeed(command, directory, "--silence", "25%", "-n", 2, "--no-plot", "--output", "json")
-        : CommandRun.succeed(command, directory, folder.resolve("session.h5"), "--output", "json");
+        : CommandRun.succeed(command, directory, "--output", "json");
     JsonNode result = new ObjectMapper().readTree(json);
     JsonNode document = result.path("document");
     assertThat(document.path("notes")).isNotEmpty();
