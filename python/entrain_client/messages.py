@@ -50,7 +50,7 @@ def _keywords(options: str) -> str:
 
 def _argument(command: str, flag: str, separator: str, following: str) -> str:
     name = _RENAMED.get(command, {}).get(flag, flag.replace("-", "_"))
-    if flag.replace("-", "_") in _SWITCHES or flag.startswith("no-"):
+    if following != "was" and (flag.replace("-", "_") in _SWITCHES or flag.startswith("no-")):  # "was" precedes its earlier value
         return f"{name}=True{separator}{following}"
     if re.fullmatch(r"""-?[\d.]+|[A-Z]+|(['"]).*\1""", following):
         return f"{name}={following}"
