@@ -44,6 +44,10 @@ def study() -> entrain.CrossValidation:
     return entrain.CrossValidation.open("study")
 
 
+def embedded(trials: int = 10) -> entrain.EmbeddedNetwork:
+    return entrain.embed("embedded", RATES, **small(nloops=80, trials=trials))
+
+
 def convert(target: str, end_s: float = 0.5, replace: bool = False) -> entrain.Recording:
     return entrain.convert(session(), target, trials=TABLE, window=(0.1, end_s), folds=2, replace=replace)
 
@@ -77,7 +81,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "example_recording": lambda side: entrain.example_recording(window=(None, (0, 0.5))[side]).rates_hz,
     "fit": lambda side: entrain.fit("new", "session.h5", threads=1 + side, **FIT).comparison,
     "cross_validate": lambda side: entrain.cross_validate("study", "session.h5", seeds=1 + side, **FIT).scores,
-    "embed": lambda side: entrain.embed("embedded", RATES, **small(trials=4 + 2 * side)),
+    "embed": lambda side: embedded(10 + 2 * side),
     "import_run": imported,
     "compare": lambda side: (entrain.compare("embedded", bin=40 + 60 * side), entrain.compare("fitted", "session.h5", bin=10 + side)),
     "perturb": lambda side: entrain.perturb("fitted", 2 + side, silence=[0]),
@@ -108,7 +112,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "FittedNetwork.open": beside(fitted),
     "FittedNetwork.predict": beside(lambda: fitted().predict()),
     "FittedNetwork.plot": beside(lambda: fitted().plot()),
-    "EmbeddedNetwork.plot": beside(lambda: entrain.embed("embedded", RATES, **small()).plot()),
+    "EmbeddedNetwork.plot": beside(lambda: embedded().plot()),
     "CrossValidation.perturb": lambda side: study().perturb(2 + side, silence=[0]),
     "CrossValidation.scan": lambda side: study().scan(2 + side, silence=[[0], [1 + side]]),
     "CrossValidation.compare": lambda side: study().compare(("study", "copy-of-study")[side]),
@@ -204,7 +208,7 @@ class EveryCallTest(InFolder):
         entrain.open("untrained", **TINY)
         entrain.fit("fitted", convert("session.h5"), **FIT).scan(2, silence=[[2], [3]])
         shutil.copytree(entrain.cross_validate("study", "session.h5", **FIT).directory, "copy-of-study")
-        entrain.embed("embedded", RATES, **small())
+        embedded()
         Path("original").mkdir()
         Path("original/param.jl").write_text("Ncells = 32\nseed = 1\n")
         shutil.copytree(".", ".before", ignore=shutil.ignore_patterns(".before"))
