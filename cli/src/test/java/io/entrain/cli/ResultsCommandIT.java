@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,20 @@ final class ResultsCommandIT {
     CommandRun plotted = CommandRun.of("plot", network, "--format", "svg");
     assertThat(plotted.err()).contains("test.h5 is stale");
     assertThat(plotted.out()).contains("learning-curve").doesNotContain("psth");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLeaveNoFigureOfAnEarlierComparisonOrFit() throws IOException {
+    succeed("compare", network, recording, "--bin", 100, "--format", "svg");
+    succeed("compare", network, recording, "--bin", 100);
+    assertThat(network.resolve("comparisons")).isDirectoryRecursivelyContaining("glob:**.pdf");
+    succeed("compare", network, recording);
+    assertThat(network.resolve("comparison.svg")).as("the same score as that of the fit").exists();
+    succeed("fit", network, "-n", 5, "-t", 1);
+    try (Stream<Path> files = Files.walk(network)) {
+      assertThat(files.map(Path::toString)).noneMatch(name -> name.endsWith(".svg"));
+    }
   }
 
   @Test

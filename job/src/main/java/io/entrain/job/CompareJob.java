@@ -17,7 +17,6 @@ import io.entrain.comparison.Runaways;
 import io.entrain.comparison.SessionComparison;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
-import io.entrain.comparison.SplitPsths;
 import io.entrain.comparison.StimulationEffect;
 import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
@@ -70,6 +69,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares the spikes of the last test of a network with a recording, and writes the tables of this comparison. */
 public final class CompareJob {
@@ -204,6 +204,10 @@ public final class CompareJob {
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.addAll(writeRates(compared, parts, folder, inputs.weights()));
     files.add(inputs.writeForComparison(folder, binMs));
+    boolean repeatsFit = !isScoreOfFit && folder.equals(directory) && provenance.selection() != null;
+    if (!repeatsFit) { // its figures still show the same score
+      ResultFiles.COMPARISON.removeFrom(folder, files);
+    }
     choice.markAsLatest(folder);
     return new Result(
         results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
@@ -237,12 +241,7 @@ public final class CompareJob {
     }
     String digest = network.config().digest();
     Path smoothed = rates.get().write(folder, digest, weights);
-    Optional<SplitPsths> psths = compared.psths(parts);
-    if (psths.isEmpty()) {
-      Directories.remove(folder.resolve(SplitPsths.FILE));
-      return List.of(smoothed);
-    }
-    return List.of(smoothed, psths.get().write(folder, digest, weights));
+    return Stream.concat(Stream.of(smoothed), compared.psths(parts).map(psths -> psths.write(folder, digest, weights)).stream()).toList();
   }
 
   /** Where the tables belong. */
@@ -349,6 +348,7 @@ public final class CompareJob {
     Directories.create(folder);
     List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
     files.add(inputs.writeForComparison(folder, binMs));
+    ResultFiles.COMPARISON.removeFrom(folder, files);
     return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());
   }
 

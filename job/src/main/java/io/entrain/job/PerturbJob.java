@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.files.AtomicFile;
+import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
@@ -185,12 +186,16 @@ public final class PerturbJob {
       List<Effect> measured = new ArrayList<>();
       PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
       EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
-      runner.run(choices, tested -> {
+      runner.run(choices, (tested, writeTrials) -> {
         RecordedEffects judged = review.judge(tested);
         PerturbationResults results = judged.results();
         List<EffectVerdict> verdicts = judged.verdicts();
         List<Path> files = new ArrayList<>();
+        if (request.perturbations != null) { // an interrupted scan must not pass for the complete one of an earlier call
+          Directories.remove(PerturbationResultsFile.scanFile(folder, request.perturbations));
+        }
         files.add(PerturbationResultsFile.write(folder, results));
+        writeTrials.run();
         files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));

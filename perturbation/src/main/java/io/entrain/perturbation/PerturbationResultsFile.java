@@ -11,7 +11,10 @@ import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.perturbation.Effect.PeriodEffect;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.output.ResultFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -198,13 +201,17 @@ public final class PerturbationResultsFile {
   }
 
   /**
-   * Writes results to a data directory, and returns the file. That of an earlier test of the same perturbation is replaced. Its verdicts
-   * are deleted, so that an interruption does not leave them beside other numbers.
+   * Writes results to a data directory, and returns the file. That of an earlier test of the same perturbation is replaced. All its other
+   * files are deleted first, so that not even an interruption leaves them beside other numbers.
    */
   public static Path write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
-    Directories.remove(reviewFile(directory, results.choice()));
-    Directories.remove(file(directory, results.choice(), VERDICTS_SUFFIX));
+    ResultFiles.perturbation(results.choice().fileName()).removeFrom(directory.resolve(FOLDER), List.of(file(directory, results.choice())));
+    Path trials = folder(directory, results.choice());
+    IntracellularRecorder.FILES.removeFrom(trials, List.of());
+    for (SpikeFormat format : SpikeFormat.values()) {
+      ResultFiles.spikes(format.fileName()).removeFrom(trials, List.of());
+    }
     List<TaskEffects> tasks = results.tasks();
     List<GroupCounts> others = results.groups().getFirst().tasks();
     Recovery recovery = results.recovery();

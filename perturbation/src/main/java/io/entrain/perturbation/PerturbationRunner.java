@@ -21,7 +21,6 @@ import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.CurrentMeter;
-import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFile;
@@ -40,7 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,9 +130,10 @@ public final class PerturbationRunner {
   /**
    * Tests perturbations one after the other. All are checked before the first trial.
    *
-   * @param results receives the results of each perturbation as soon as they are complete
+   * @param results receives the results of each perturbation as soon as they are complete, and a step that it may take meanwhile: to
+   *     write the spikes and potentials that the options ask for. No file has changed until then
    */
-  public void run(List<PerturbationChoice> choices, Consumer<PerturbationResults> results) {
+  public void run(List<PerturbationChoice> choices, BiConsumer<PerturbationResults, Runnable> results) {
     AttributeTable attributes = NeuronAttributes.read(directory, neurons);
     Optional<RecordedTrials> recorded = RecordedTrials.in(directory.resolve(ExperimentFiles.RATES));
     List<PlannedPerturbation> planned =
@@ -150,7 +150,12 @@ public final class PerturbationRunner {
       for (PlannedPerturbation perturbation : group) {
         Reference reference = references.get(periods.indexOf(Steps.of(perturbation)));
         TestedNetwork changed = perturbation.cut().map(intact::without).orElse(intact);
-        results.accept(test(perturbation, reference, changed, attributes, cutSynapses.get(index++)));
+        Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
+        try (Spikes spikes = spikesIn(folder)) {
+          results.accept(
+              test(perturbation, reference, changed, attributes, cutSynapses.get(index++), spikes),
+              () -> writeTrials(folder, changed, spikes));
+        }
       }
     }
   }
@@ -196,16 +201,13 @@ public final class PerturbationRunner {
   }
 
   private PerturbationResults test(
-      PlannedPerturbation perturbation, Reference reference, TestedNetwork network, AttributeTable attributes, int cutSynapses) {
+      PlannedPerturbation perturbation, Reference reference, TestedNetwork network, AttributeTable attributes, int cutSynapses,
+      @Nullable Spikes spikes) {
     TimeBins bins = reference.bins();
     double[] ratesHz = reference.ratesHz(neurons);
-    List<List<TrialResponse>> changed = respond(network, bins, perturbation);
-    Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
-    if (intracellular == null) {
-      IntracellularRecorder.removeEarlier(folder);
-    } else {
-      intracellular.write(folder, network.weightsId());
-    }
+    Change whole =
+        new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config), intracellular);
+    List<List<TrialResponse>> changed = respond(network, bins, whole, spikes);
     List<TrialPairs> pairs = reference.pairs(changed);
     List<NeuronSet> controls = new ArrayList<>();
     List<List<Effect>> controlEffects = new ArrayList<>();
@@ -265,33 +267,40 @@ public final class PerturbationRunner {
   private record Change(
       List<SparseRates> feedForwardRates, @Nullable NeuronPerturbation neurons, @Nullable IntracellularRecorder intracellular) {}
 
-  /** Simulates the trials with a perturbation, and writes their spikes if the options ask for it. */
-  private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, PlannedPerturbation perturbation) {
-    Change change =
-        new Change(perturbation.feedForwardRates(experiment), perturbation.of(perturbation.neurons(), Map.of(), config), intracellular);
+  /** Begins to collect the spikes for a file in this folder; null if the options do not ask for them. */
+  private @Nullable Spikes spikesIn(Path folder) {
     SpikeFormat format = options.spikes();
     if (format == null) {
-      return respond(network, bins, change, null);
+      return null;
     }
-    Path folder = PerturbationResultsFile.folder(destination, perturbation.choice());
     Directories.create(folder);
-    Path file = folder.resolve(format.fileName());
     boolean[] all = new boolean[neurons];
     Arrays.fill(all, true);
     TimeConfig time = config.time();
-    try (SpikeLog log = new SpikeLog(file, options.trials() * experiment.tasks().size(), all, time.steps(), time.dtMs())) {
-      Spikes spikes = new Spikes(log, experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList());
-      List<List<TrialResponse>> responses = respond(network, bins, change, spikes);
-      List<InputBalance> balances = network.balances(spikes.totals());
-      SpikeFile.Origin origin =
-          new SpikeFile.Origin(config.digest(), network.weightsId(), options.trials(), time.stimOffMs(), balances, units, false);
-      SpikeFile.write(file, format, log, origin, () -> NeuronAttributes.labels(directory, neurons));
-      return responses;
+    List<SpikeTotals> totals = experiment.tasks().stream().map(_ -> new SpikeTotals(experiment.model())).toList();
+    return new Spikes(
+        format, new SpikeLog(folder.resolve(format.fileName()), options.trials() * totals.size(), all, time.steps(), time.dtMs()), totals);
+  }
+
+  private void writeTrials(Path folder, TestedNetwork network, @Nullable Spikes spikes) {
+    if (spikes != null) {
+      SpikeFile.Origin origin = new SpikeFile.Origin(
+          config.digest(), network.weightsId(), options.trials(), config.time().stimOffMs(), network.balances(spikes.totals), units, false);
+      SpikeFile.write(
+          folder.resolve(spikes.format.fileName()), spikes.format, spikes.log, origin, () -> NeuronAttributes.labels(directory, neurons));
+    }
+    if (intracellular != null) {
+      intracellular.write(folder, network.weightsId());
     }
   }
 
   /** Where the spikes of trials go. */
-  private record Spikes(SpikeLog log, List<SpikeTotals> totals) {}
+  private record Spikes(SpikeFormat format, SpikeLog log, List<SpikeTotals> totals) implements AutoCloseable {
+    @Override
+    public void close() {
+      log.close();
+    }
+  }
 
   /** Simulates the trials of the pairs. Returns the responses, [task][trial]. */
   private List<List<TrialResponse>> respond(TestedNetwork network, TimeBins bins, Change change, @Nullable Spikes spikes) {

@@ -73,7 +73,11 @@ class DrivePatternTest {
     List<PerturbationResults> results = new ArrayList<>();
     new PerturbationRunner(
         LocalExperiment.open(directory), new PerturbationOptions(3, 0, null, threads, null, null, null, recorded), ProgressListener.NONE)
-        .run(List.of(choice), results::add);
+        .run(List.of(choice), (tested, writeTrials) -> {
+          results.add(tested);
+          PerturbationResultsFile.write(directory, tested);
+          writeTrials.run();
+        });
     return results.getFirst();
   }
 
@@ -111,9 +115,9 @@ class DrivePatternTest {
   @Test
   void shouldGiveTheSameBitsForAnyThreadsAndStoreThePattern() throws IOException {
     PerturbationChoice choice = randomDrive();
-    byte[] results = Files.readAllBytes(PerturbationResultsFile.write(directory, test(choice, 1)));
+    byte[] results = Files.readAllBytes(PerturbationResultsFile.file(directory, test(choice, 1).choice()));
     byte[] samples = Files.readAllBytes(potentials(choice));
-    assertThat(PerturbationResultsFile.write(directory, test(choice, 3))).hasBinaryContent(results);
+    assertThat(PerturbationResultsFile.file(directory, test(choice, 3).choice())).hasBinaryContent(results);
     assertThat(potentials(choice)).hasBinaryContent(samples);
     assertThat(PerturbationResultsFile.choice(directory, choice.fileName())).hasToString(choice.toString());
     try (Hdf5File file = Hdf5File.open(PerturbationResultsFile.file(directory, choice))) {

@@ -37,7 +37,7 @@ class PerturbationRunnerTest {
   private PerturbationResults test(Change change, Double fromMs, Double toMs, PerturbationOptions options) {
     List<PerturbationResults> results = new ArrayList<>();
     new PerturbationRunner(LocalExperiment.open(directory), options, ProgressListener.NONE)
-        .run(List.of(new PerturbationChoice("", change, fromMs, toMs)), results::add);
+        .run(List.of(new PerturbationChoice("", change, fromMs, toMs)), (tested, _) -> results.add(tested));
     PerturbationResultsFile.write(directory, results.getFirst());
     return results.getFirst();
   }
@@ -166,7 +166,7 @@ class PerturbationRunnerTest {
     AtomicInteger simulated = new AtomicInteger();
 
     new PerturbationRunner(LocalExperiment.open(directory), pairs(3, 2), (_, _, _) -> simulated.incrementAndGet())
-        .run(choices, results -> PerturbationResultsFile.write(directory, results));
+        .run(choices, (results, _) -> PerturbationResultsFile.write(directory, results));
 
     assertThat(simulated).hasValue(3 * (2 + choices.size()));
     for (PerturbationChoice choice : choices) {
@@ -182,7 +182,8 @@ class PerturbationRunnerTest {
     Change half = new Change.Silence("50%");
     Path review = PerturbationResultsFile.reviewFile(directory, test(half, null, null, pairs(2, 1)).choice());
     List<Path> verdicts = List.of(
-        Files.writeString(review, "{}"), Files.writeString(review.resolveSibling("silence-50-percent-verdicts.csv"), "verdict\n"));
+        Files.writeString(review, "{\"format_version\": 2, \"effects\": []}"),
+        Files.writeString(review.resolveSibling("silence-50-percent-verdicts.csv"), "perturbation,from_ms\n"));
 
     test(half, null, null, pairs(3, 1));
 

@@ -15,7 +15,6 @@ import io.entrain.training.initialisation.InitReport;
 import io.entrain.training.initialisation.SharedInitialisation;
 import io.entrain.training.initialisation.TargetDivision;
 import io.entrain.training.metrics.TestResults;
-import io.entrain.training.metrics.TestResultsFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -118,9 +117,7 @@ public record LocalExperiment(
     ConfigException.requireAtLeast(1, "threads", options.threads());
     directory.loaded().notes().forEach(listener::warn);
     TestedNetwork network = TestedNetwork.open(this, options.restorePoint(), options.threads(), listener::warn);
-    TestResults results = new TestRunner(directory.path(), network, options, progress).run(folder, beforeWriting, listener);
-    TestResultsFile.write(folder.resolve(TestResultsFile.NAME), results);
-    return results;
+    return new TestRunner(directory.path(), network, options, progress).run(folder, beforeWriting, listener);
   }
 
   /** As {@link #test(TestOptions, ProgressListener, TrainingListener)}, without a listener for trials and warnings. */

@@ -24,11 +24,14 @@ import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.SpikeFile;
+import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.SpikeLog;
 import io.entrain.training.metrics.SpikeStepRecorder;
 import io.entrain.training.metrics.SpikeTotals;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +41,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,38 +86,47 @@ public final class TestRunner {
   /** A trial, the number of spikes of all neurons, and how long it took. */
   private record TimedTrial(TestResults.Trial trial, int[] counts, double seconds) {}
 
-  /** Runs the trials, and then {@code beforeWriting}. Writes spikes and potentials into a folder, if the options ask for them. */
+  /**
+   * Runs the trials, and then {@code beforeWriting}. Replaces the test in a folder, with spikes and potentials if the options ask for them.
+   * The other files of the earlier test go before {@code test.h5} is replaced, and the new ones follow it, so a killed process leaves
+   * files of one test only.
+   */
   public TestResults run(Path folder, Runnable beforeWriting, TrainingListener listener) {
-    TestResults results = runWithSpikes(folder, () -> {
-      TestResults simulated = runTrials(listener);
-      beforeWriting.run();
-      return simulated;
-    });
-    if (intracellular == null) {
-      IntracellularRecorder.removeEarlier(folder);
-    } else {
-      intracellular.write(folder, results.weightsId());
-    }
-    return results;
-  }
-
-  private TestResults runWithSpikes(Path folder, Supplier<TestResults> simulation) {
     int trials = TrialBatch.count(options.trials(), experiment.tasks().size());
     TestOptions.SpikeOutput output = options.spikes();
-    if (output == null) {
-      return simulation.get();
-    }
-    Path file = folder.resolve(output.format().fileName());
     TimeConfig time = config.time();
-    try (SpikeLog log = new SpikeLog(file, trials, recorded(output.neurons()), time.steps(), time.dtMs())) {
+    try (SpikeLog log = output == null
+        ? null
+        : new SpikeLog(folder.resolve(output.format().fileName()), trials, recorded(output.neurons()), time.steps(), time.dtMs())) {
       spikes = log;
-      TestResults results = simulation.get();
-      SpikeFile.Origin origin =
-          new SpikeFile.Origin(
-              config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(), units,
-              isAntithetic());
-      SpikeFile.write(file, output.format(), log, origin, () -> NeuronAttributes.labels(directory, units.allNeurons()));
+      TestResults results = runTrials(listener);
+      beforeWriting.run();
+      removeEarlier(folder);
+      TestResultsFile.write(folder.resolve(TestResultsFile.NAME), results);
+      if (output != null && log != null) {
+        SpikeFile.Origin origin = new SpikeFile.Origin(
+            config.digest(), results.weightsId(), options.trials(), results.timing().stimOffMs(), results.balances(), units,
+            isAntithetic());
+        SpikeFile.write(
+            folder.resolve(output.format().fileName()), output.format(), log, origin,
+            () -> NeuronAttributes.labels(directory, units.allNeurons()));
+      }
+      if (intracellular != null) {
+        intracellular.write(folder, results.weightsId());
+      }
       return results;
+    }
+  }
+
+  /** Comparisons read {@code spikes.h5}, so it stays unless this test saves another one. */
+  private void removeEarlier(Path folder) {
+    ResultFiles.TEST_FIGURES.removeFrom(folder, List.of());
+    IntracellularRecorder.FILES.removeFrom(folder, List.of());
+    TestOptions.SpikeOutput output = options.spikes();
+    for (SpikeFormat format : SpikeFormat.values()) {
+      if (format != SpikeFormat.SONATA || output != null && output.format() == format) {
+        ResultFiles.spikes(format.fileName()).removeFrom(folder, List.of());
+      }
     }
   }
 

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.files.DataFileException;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.training.initialisation.InitOptions;
+import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
@@ -119,6 +121,21 @@ class SpikeOutputIT {
       double[] second = Arrays.copyOfRange(seconds, (int) ends[0], (int) ends[1]);
       double[] expected = IntStream.range(0, times.length).filter(i -> neurons[i] == 99).mapToDouble(i -> times[i] / 1000).toArray();
       assertThat(second).isEqualTo(expected).isNotEmpty();
+    }
+  }
+
+  @Test
+  void shouldLeaveFilesOfOneTestIfTheWritingEndsHalfway(@TempDir Path folder) throws IOException {
+    TestOptions.SpikeOutput all = new TestOptions.SpikeOutput(null, SpikeFormat.SONATA);
+    TrainingListener nobody = new TrainingListener() {};
+    entrain.test(new TestOptions(1, SOME, null, 1, all), folder, () -> {}, ProgressListener.NONE, nobody);
+    Files.createDirectories(folder.resolve(IntracellularRecorder.NAME).resolve("in the way"));
+    TestOptions recording =
+        new TestOptions(2, SOME, null, 1, all, null, TestOptions.Sampling.INDEPENDENT, new IntracellularRecorder.Choice(SOME, null), false);
+    assertThatThrownBy(() -> entrain.test(recording, folder, () -> {}, ProgressListener.NONE, nobody))
+        .isInstanceOf(DataFileException.class);
+    try (Hdf5File test = Hdf5File.open(folder.resolve("test.h5")); Hdf5File spikes = Hdf5File.open(folder.resolve("spikes.h5"))) {
+      assertThat(spikes.integer("/", "trials")).isEqualTo(test.integer("/", "trials"));
     }
   }
 

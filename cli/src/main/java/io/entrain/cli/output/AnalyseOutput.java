@@ -32,7 +32,7 @@ public final class AnalyseOutput extends JobConsole {
     Document document = network.document();
     show(document.withSubject(network.directory() + ", " + document.subject()), network.directory(), Map.of());
     printJson(List.of(fields(network)), network.warnings(), document);
-    printFiles(draw(document.files(), network.directory()));
+    printFiles(drawAnalysis(document, network.directory()));
   }
 
   /** Prints how far the networks agree, if there are several. */

@@ -25,7 +25,7 @@ final class EmbedOutput extends TrainOutput {
   public void report(JobEvent event) {
     switch (event) {
       case CompareJob.Result compared -> draw(compared.document().files(), compared.folder());
-      case AnalyseJob.Network analysed -> draw(analysed.document().files(), directory);
+      case AnalyseJob.Network analysed -> drawAnalysis(analysed.document(), directory);
       default -> super.report(event);
     }
   }

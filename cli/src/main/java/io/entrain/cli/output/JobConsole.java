@@ -17,6 +17,7 @@ import io.entrain.result.Attachment;
 import io.entrain.result.Document;
 import io.entrain.training.initialisation.InitReport;
 import io.entrain.training.output.OutputCheck;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +53,7 @@ public class JobConsole implements JobListener, AutoCloseable {
     this.screen = screen;
     this.figures = figures;
     progress = new ProgressDisplay(screen);
-    outputs = figures == null ? OutputCheck.PLAIN : FigureFiles.check(figures);
+    outputs = figures == null ? OutputCheck.PLAIN : OutputCheck.PLAIN.drawing(figures.kind());
   }
 
   @Override
@@ -153,6 +154,12 @@ public class JobConsole implements JobListener, AutoCloseable {
     return format == null || files.isEmpty()
         ? List.of()
         : during("drawing figures", () -> FigureFiles.write(files, folder, format));
+  }
+
+  /** Draws an analysis in place of the last one, and of the agreement that followed from that. Returns the files. */
+  final List<Path> drawAnalysis(Document analysis, Path directory) {
+    FigureFiles.removeEarlier(directory, ResultFiles.ANALYSIS, ResultFiles.AGREEMENT);
+    return draw(analysis.files(), directory);
   }
 
   /** Takes a step that is no part of a job, such as drawing, and says meanwhile what it does. */

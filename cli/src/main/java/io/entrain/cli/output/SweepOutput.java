@@ -1,5 +1,6 @@
 package io.entrain.cli.output;
 
+import io.entrain.cli.plot.FigureFiles;
 import io.entrain.cli.plot.Format;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
@@ -8,6 +9,7 @@ import io.entrain.job.variant.Combination;
 import io.entrain.job.variant.NetworkResult;
 import io.entrain.job.variant.NetworkResult.State;
 import io.entrain.result.Document;
+import io.entrain.training.output.ResultFiles;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -87,6 +89,7 @@ public final class SweepOutput extends JobConsole {
     show(document, sweep.folder(), Map.of());
     printJson(results.stream().map(SweepOutput::fields).toList(), sweep.warnings(), document);
     printFiles(sweep.files());
+    FigureFiles.removeEarlier(sweep.folder(), ResultFiles.SWEEP_FIGURE);
     printFiles(draw(document.files(), sweep.folder()));
     if (exitCode(sweep) == ExitCode.INTERRUPTED && !screen.isInBackground()) {
       screen.line("stopped; to continue, run the same command again");

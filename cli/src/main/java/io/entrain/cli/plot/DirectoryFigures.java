@@ -20,6 +20,7 @@ import io.entrain.training.LoopSummary;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,8 @@ public final class DirectoryFigures implements Figures {
    * @param results file with test results; need not exist, and is left out if it is stale
    */
   public static List<Path> draw(Path directory, Path results, Format format, int @Nullable [] neurons) {
-    FigureFiles.check(format).reading(List.of(results)).require(directory, ResultFiles.TEST_FIGURES, ResultFiles.OTHER_FIGURES);
+    OutputCheck.PLAIN.drawing(format.kind()).reading(List.of(results))
+        .require(directory, ResultFiles.TEST_FIGURES, ResultFiles.OTHER_FIGURES);
     boolean stale = lastTest(directory, results).filter(test -> test.state() == StoredResult.State.STALE).isPresent();
     TestResults tested = Files.exists(results) && !stale ? TestResultsFile.read(results) : null;
     List<Attachment> files = new ArrayList<>();

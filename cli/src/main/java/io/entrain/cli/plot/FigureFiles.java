@@ -6,18 +6,14 @@ import io.entrain.files.Directories;
 import io.entrain.result.Attachment;
 import io.entrain.result.CsvTable;
 import io.entrain.result.Figure;
-import io.entrain.training.output.FileKind;
-import io.entrain.training.output.OutputCheck;
-import java.io.IOException;
+import io.entrain.training.output.ResultFiles;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.apache.pdfbox.Loader;
-import org.apache.pdfbox.pdmodel.PDDocument;
 
-/** Writes figures and their tables as files, and tells those that Entrain has drawn from those that other programs have saved. */
+/** Writes figures and their tables as files. */
 public final class FigureFiles {
   private FigureFiles() {}
 
@@ -37,31 +33,29 @@ public final class FigureFiles {
     return files;
   }
 
+  /** Deletes the figures and tables of these earlier results, in all formats, before new ones are drawn. */
+  public static void removeEarlier(Path folder, ResultFiles... results) {
+    for (ResultFiles result : results) {
+      result.removeFrom(folder, List.of());
+    }
+  }
+
   private static List<Path> write(Figure figure, Path folder, Format format) {
     List<Path> files = new ArrayList<>();
     for (byte[] page : format.encode(figure)) {
-      Path file = folder.resolve(figure.name() + (files.isEmpty() ? "" : "-page" + (files.size() + 1)) + "." + format.extension());
+      Path file = file(figure, files.size() + 1, folder, format);
       AtomicFile.write(file, channel -> AtomicFile.writeFully(channel, ByteBuffer.wrap(page)));
       files.add(file);
+    }
+    int surplus = files.size() + 1; // an earlier figure may have had more pages
+    while (format.kind().remove(file(figure, surplus, folder, format))) {
+      surplus++;
     }
     return files;
   }
 
-  /** The check of the outputs of a command that draws in this format. */
-  public static OutputCheck check(Format format) {
-    FileKind kind = switch (format) {
-      case PDF -> file -> FileKind.beginning("%PDF-").includes(file) && isCreatedByEntrain(file);
-      case SVG -> FileKind.beginning("<\\?xml[^>]*><svg [^>]*font-family=\"'Dialog'\"[^>]*><title[>/]");
-      case PNG -> FileKind.beginning(".PNG.{8}IHDR.{21}pHYs.{17}tEXtTitle\0");
-    };
-    return OutputCheck.PLAIN.drawing(new OutputCheck.Figures(format.extension(), kind));
-  }
-
-  private static boolean isCreatedByEntrain(Path file) {
-    try (PDDocument document = Loader.loadPDF(file.toFile())) {
-      return Format.CREATOR.equals(document.getDocumentInformation().getCreator());
-    } catch (IOException _) {
-      return false;
-    }
+  /** The file of a page, counted from 1. */
+  private static Path file(Figure figure, int page, Path folder, Format format) {
+    return folder.resolve(figure.name() + (page == 1 ? "" : "-page" + page) + "." + format.extension());
   }
 }

@@ -4,6 +4,7 @@ import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2DFontTextDrawer;
 import io.entrain.config.expression.ValueText;
 import io.entrain.result.Figure;
+import io.entrain.training.output.FigureKind;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageTypeSpecifier;
@@ -55,12 +55,14 @@ public enum Format {
   /** One file per page, 300 dots per inch. */
   PNG;
 
-  /** The program that a PDF names. */
-  static final String CREATOR = "Entrain";
-
   /** File extension, without the dot. */
   public String extension() {
-    return name().toLowerCase(Locale.ROOT);
+    return kind().extension();
+  }
+
+  /** What its files look like. */
+  public FigureKind kind() {
+    return FigureKind.valueOf(name());
   }
 
   /** Parses the name of a format, ignoring case. */
@@ -144,7 +146,7 @@ public enum Format {
     private static void describe(PDDocument document, Pages pages) {
       document.getDocumentInformation().setTitle(pages.figure().title());
       document.getDocumentInformation().setSubject(pages.figure().description());
-      document.getDocumentInformation().setCreator(CREATOR);
+      document.getDocumentInformation().setCreator(FigureKind.CREATOR);
       document.setDocumentId(0L);
     }
   }

@@ -41,7 +41,7 @@ class PerturbationOnDeviceTest {
     PerturbationChoice choice = new PerturbationChoice("", change, null, null);
     new PerturbationRunner(
         LocalExperiment.open(directory, backend), new PerturbationOptions(2, 0, null, 1, null, null, null, null), ProgressListener.NONE)
-        .run(List.of(choice), results::add);
+        .run(List.of(choice), (tested, _) -> results.add(tested));
     return Files.readAllBytes(PerturbationResultsFile.write(directory, results.getLast()));
   }
 

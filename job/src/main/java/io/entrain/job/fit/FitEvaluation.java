@@ -50,6 +50,7 @@ import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -126,6 +127,7 @@ record FitEvaluation(
             recording, prepared.scoredFold(), RecordedUnits.of(directory.loaded().experiment()).hiddenCount(),
             CompareRequest.DEFAULT_BIN_MS,
             design);
+    ResultFiles.FIT.removeFrom(directory.path(), List.of(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)));
     TestRequest request = TestRequest.of(directory.path(), simulated);
     request.spikes = "all";
     return TestJob.run(request, TestOptions.Sampling.ANTITHETIC, directory, reporter.context());

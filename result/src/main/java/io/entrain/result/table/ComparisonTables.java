@@ -10,7 +10,6 @@ import io.entrain.comparison.StimulationEffect.Change;
 import io.entrain.comparison.StimulationScore;
 import io.entrain.comparison.Variability;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.perturbation.Estimate;
 import io.entrain.result.CsvTable;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /** The comparison of a network with a recording as CSV files. */
 public final class ComparisonTables {
@@ -42,27 +40,18 @@ public final class ComparisonTables {
     List<Path> files = new ArrayList<>();
     files.add(neurons(results).write(directory.resolve("comparison.csv")));
     files.add(variance(results.shares()).write(directory.resolve("comparison-variance.csv")));
-    replace(groups(results.areas()), directory.resolve("comparison-areas.csv")).ifPresent(files::add);
-    replace(groups(results.sessions()), directory.resolve("comparison-sessions.csv")).ifPresent(files::add);
-    replace(results.variability().map(ComparisonTables::variability), directory.resolve("comparison-variability.csv"))
-        .ifPresent(files::add);
+    if (!results.areas().isEmpty()) {
+      files.add(variance(results.areas()).write(directory.resolve("comparison-areas.csv")));
+    }
+    if (!results.sessions().isEmpty()) {
+      files.add(variance(results.sessions()).write(directory.resolve("comparison-sessions.csv")));
+    }
+    results.variability().ifPresent(found -> files.add(variability(found).write(directory.resolve("comparison-variability.csv"))));
     if (!results.stimulations().isEmpty()) {
       files.add(stimulations(results.stimulations()).write(directory.resolve(StimulationScore.FILE)));
       files.add(changes(results.stimulations(), results.neurons()).write(directory.resolve("comparison-changes.csv")));
     }
     return files;
-  }
-
-  /** Without a new table, that of an earlier comparison must not remain. */
-  private static Optional<Path> replace(Optional<CsvTable> table, Path file) {
-    if (table.isEmpty()) {
-      Directories.remove(file);
-    }
-    return table.map(rows -> rows.write(file));
-  }
-
-  private static Optional<CsvTable> groups(List<VarianceShare> shares) {
-    return shares.isEmpty() ? Optional.empty() : Optional.of(variance(shares));
   }
 
   /** Whether the table of the variances in a folder has exactly these results. */

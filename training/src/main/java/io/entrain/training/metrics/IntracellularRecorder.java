@@ -9,15 +9,12 @@ import io.entrain.config.expression.ValueText;
 import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.files.Directories;
-import io.entrain.files.IoFailures;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.output.FileKind;
 import io.entrain.training.output.ResultFiles;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,9 +29,8 @@ public final class IntracellularRecorder {
   public static final String NAME = "intracellular.h5";
 
   private static final List<String> QUANTITIES = List.of("potential", "current", "plastic_current");
-  private static final FileKind KIND = FileKind.hdf5("plastic_current");
 
-  public static final ResultFiles FILES = ResultFiles.of(NAME, KIND);
+  public static final ResultFiles FILES = ResultFiles.of(NAME, FileKind.hdf5("plastic_current"));
 
   /** Of each quantity. All of them are kept in memory, which takes 300 MB. */
   private static final int MAX_SAMPLES = 25_000_000;
@@ -143,17 +139,5 @@ public final class IntracellularRecorder {
     }
     Directories.create(folder);
     writer.write(folder.resolve(NAME));
-  }
-
-  /** Deletes the file of earlier trials from a folder, so that it is not taken for that of the new ones. */
-  public static void removeEarlier(Path folder) {
-    Path file = folder.resolve(NAME);
-    try {
-      if (Files.isRegularFile(file) && KIND.includes(file)) {
-        Directories.remove(file);
-      }
-    } catch (IOException e) {
-      throw IoFailures.reading(file, e);
-    }
   }
 }

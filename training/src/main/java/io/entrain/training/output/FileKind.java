@@ -1,6 +1,8 @@
 package io.entrain.training.output;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
 import io.entrain.files.Sha256;
 import io.entrain.hdf5.Hdf5File;
 import java.io.IOException;
@@ -22,6 +24,19 @@ import java.util.zip.ZipFile;
 public interface FileKind {
   /** Whether a regular file is of this kind. */
   boolean includes(Path file) throws IOException;
+
+  /** Deletes a file if it is of this kind, and returns whether it was. */
+  default boolean remove(Path file) {
+    try {
+      boolean own = Files.isRegularFile(file) && includes(file);
+      if (own) {
+        Directories.remove(file);
+      }
+      return own;
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
+  }
 
   /** A file of a network in HDF5, with one of these datasets or attributes of the root. Converted recordings have no digest. */
   static FileKind hdf5(String... names) {

@@ -1,7 +1,6 @@
 package io.entrain.training.output;
 
 import io.entrain.config.ConfigException;
-import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +20,11 @@ public final class OutputCheck {
   /** For a command that reads no file of the user, and draws nothing. */
   public static final OutputCheck PLAIN = new OutputCheck(List.of(), null, "");
 
-  /** The format in which a command draws its figures. */
-  public record Figures(String extension, FileKind kind) {}
-
   private final List<Path> inputs;
-  private final @Nullable Figures figures;
+  private final @Nullable FigureKind figures;
   private final String advice;
 
-  private OutputCheck(List<Path> inputs, @Nullable Figures figures, String advice) {
+  private OutputCheck(List<Path> inputs, @Nullable FigureKind figures, String advice) {
     this.inputs = inputs;
     this.figures = figures;
     this.advice = advice;
@@ -41,7 +36,7 @@ public final class OutputCheck {
   }
 
   /** The same for a command that draws its results. Figures and the tables of their data are checked only then. */
-  public OutputCheck drawing(Figures format) {
+  public OutputCheck drawing(FigureKind format) {
     return new OutputCheck(inputs, format, advice);
   }
 
@@ -57,11 +52,7 @@ public final class OutputCheck {
    */
   public void require(Path folder, ResultFiles... results) {
     for (ResultFiles result : results) {
-      result.files().forEach(file -> named(folder, file.name()).forEach(path -> require(path, file.kind())));
-      if (figures != null) {
-        result.tablesOfFigures().forEach(file -> named(folder, file.name()).forEach(path -> require(path, file.kind())));
-        result.figures().forEach(name -> pages(folder, name, figures.extension()).forEach(path -> require(path, figures.kind())));
-      }
+      result.forEachIn(folder, Stream.ofNullable(figures).toList(), this::require);
     }
   }
 
@@ -88,21 +79,5 @@ public final class OutputCheck {
       }
     }
     return false;
-  }
-
-  /** The files that exist with this name, in which {@link ResultFiles#NUMBER} stands for any number. */
-  private static Stream<Path> named(Path folder, String name) {
-    if (!name.contains(ResultFiles.NUMBER)) {
-      return Stream.of(folder.resolve(name)).filter(Files::exists);
-    }
-    Pattern pattern = Pattern.compile(Pattern.quote(name).replace(ResultFiles.NUMBER, "\\E[0-9]+\\Q"));
-    return Files.isDirectory(folder)
-        ? Directories.names(folder).stream().filter(pattern.asMatchPredicate()).map(folder::resolve)
-        : Stream.empty();
-  }
-
-  /** Some formats have a file for each page. */
-  private static Stream<Path> pages(Path folder, String name, String extension) {
-    return Stream.of("", "-page" + ResultFiles.NUMBER).flatMap(page -> named(folder, name + page + "." + extension));
   }
 }

@@ -6,8 +6,15 @@ import static io.entrain.training.output.FileKind.json;
 import static io.entrain.training.output.FileKind.npz;
 import static io.entrain.training.output.FileKind.table;
 
+import io.entrain.files.Directories;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record ResultFiles(List<Named> files, List<String> figures, List<Named> tablesOfFigures) {
   /** In a name, this stands for any number. */
-  static final String NUMBER = "#";
+  private static final String NUMBER = "#";
 
   /** A path that is relative to the folder of the results. */
   public record Named(String name, FileKind kind) {}
@@ -102,9 +109,11 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   public static final ResultFiles AGREEMENT = NONE.figureWithTable("agreement", "correlation,expected,what");
 
-  public static final ResultFiles SWEEP = NONE
+  public static final ResultFiles SWEEP_FIGURE = NONE.figures("sweep");
+
+  public static final ResultFiles SWEEP = SWEEP_FIGURE
       .file("sweep.csv", beginning("network,[^\n]*state,loops")).file("sweep-summary.csv", table("settings,networks"))
-      .file("common.json", json("FloatPrecision", "Lexc")).figures("sweep");
+      .file("common.json", json("FloatPrecision", "Lexc"));
 
   /** The file with the spikes of all neurons, by its name. */
   public static ResultFiles spikes(String name) {
@@ -142,6 +151,37 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   /** The same results with one more file. */
   public ResultFiles file(String name, FileKind kind) {
     return new ResultFiles(with(files, List.of(new Named(name, kind))), figures, tablesOfFigures);
+  }
+
+  /**
+   * Deletes what an earlier call has left of these results in a folder, with the figures in all formats. Files of another kind stay.
+   *
+   * @param kept the files of the new result
+   */
+  public void removeFrom(Path folder, Collection<Path> kept) {
+    forEachIn(folder, List.of(FigureKind.values()), (file, kind) -> {
+      if (!kept.contains(file)) {
+        kind.remove(file);
+      }
+    });
+  }
+
+  /** Visits the files that exist with these names. Without any format, figures and their tables are left out. */
+  void forEachIn(Path folder, List<FigureKind> formats, BiConsumer<Path, FileKind> visitor) {
+    List<Named> all = new ArrayList<>(formats.isEmpty() ? files : with(files, tablesOfFigures));
+    for (FigureKind format : formats) {
+      for (String figure : figures) {
+        all.add(new Named(figure + "." + format.extension(), format));
+        all.add(new Named(figure + "-page" + NUMBER + "." + format.extension(), format));
+      }
+    }
+    List<String> existing = Files.isDirectory(folder) ? Directories.names(folder) : List.of();
+    for (Named file : all) {
+      Stream<String> names = file.name.contains(NUMBER)
+          ? existing.stream().filter(Pattern.compile(Pattern.quote(file.name).replace(NUMBER, "\\E[0-9]+\\Q")).asMatchPredicate())
+          : Stream.of(file.name);
+      names.map(folder::resolve).filter(Files::exists).forEach(path -> visitor.accept(path, file.kind));
+    }
   }
 
   private ResultFiles figures(String... names) {

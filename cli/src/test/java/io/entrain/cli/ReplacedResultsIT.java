@@ -1,0 +1,89 @@
+package io.entrain.cli;
+
+import static io.entrain.cli.CommandRun.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.entrain.files.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A result is replaced together with all of its files. */
+class ReplacedResultsIT {
+  @TempDir
+  Path folder;
+
+  private Path data;
+
+  @BeforeEach
+  void init() throws IOException {
+    data = TinyNetwork.in(folder.resolve("data"), "sig = 0.3");
+    succeed("init", data, "-t", 1);
+  }
+
+  private List<String> names(String pattern) {
+    return Directories.names(data).stream().filter(name -> name.matches(pattern)).toList();
+  }
+
+  @Test
+  void shouldLeaveNoFileOfAnEarlierPerturbationButThoseOfTheUser() throws IOException {
+    succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--spikes", "all", "--record", 2, "--format", "svg");
+    Path stored = data.resolve("perturbations");
+    Files.writeString(stored.resolve("silence-1.pdf"), "%PDF-1.4 mine");
+    Files.writeString(stored.resolve("silence-1/spikes.npz"), "mine");
+    succeed("perturb", data, "--silence", 1, "-n", 3, "-t", 1, "--no-plot");
+    assertThat(Directories.names(stored))
+        .containsExactlyInAnyOrder("silence-1", "silence-1.h5", "silence-1.json", "silence-1-verdicts.csv", "silence-1.pdf");
+    assertThat(Directories.names(stored.resolve("silence-1"))).containsExactly("spikes.npz");
+  }
+
+  @Test
+  void shouldNotListAnInterruptedScanAsComplete() throws IOException {
+    Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
+    Files.writeString(data.resolve("perturbations/second"), "is in the way of the folder for the spikes");
+    assertThat(CommandRun.of("perturb", data, "--perturbations", table, "-n", 3, "-t", 1, "--no-plot", "--spikes", "all").code())
+        .isNotZero();
+    assertThat(data.resolve("perturbations/first/spikes.h5")).exists();
+    assertThat(data.resolve("perturbations/two-scan.txt")).doesNotExist();
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(strings = {"pdf", "svg", "png"})
+  void shouldKeepOnlyTheSpikesForComparisonsOfAnEarlierTest(String format) {
+    succeed("test", data, "-t", 1, "--spikes", "all", "--no-plot");
+    succeed("test", data, "-t", 1, "--spikes", "all", "--spikes-format", "npz", "--record", 1, "--format", format);
+    assertThat(names("test-.*")).contains("test-psth-task1." + format, "test-psth-task1.csv");
+    succeed("test", data, "-n", 2, "-t", 1, "--no-plot");
+    assertThat(names("(test|spikes|intracellular).*")).containsExactly("spikes.h5", "test.h5");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLeaveNoPageOfAnEarlierFigure() {
+    succeed("test", data, "-t", 1, "-i", "1:40", "--format", "svg");
+    assertThat(names(".*-page.*")).isNotEmpty();
+    succeed("plot", data, "-i", 1, "--format", "svg");
+    assertThat(names(".*-page.*")).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldLeaveNoFileOfAnEarlierAnalysis() throws IOException {
+    Path other = TinyNetwork.in(folder.resolve("other"), "sig = 0.3\nseed = 2");
+    succeed("init", other, "-t", 1);
+    List.of(data, other).forEach(network -> succeed("train", network, "-n", 2, "-t", 1));
+    succeed("analyse", data, other, "-n", 2, "-t", 1);
+    assertThat(names(".*")).contains("analysis.pdf", "agreement.csv");
+    succeed("analyse", data, "-n", 4, "-t", 1, "--format", "svg");
+    assertThat(names(".*")).contains("analysis.svg").noneMatch(name -> name.endsWith(".pdf") || name.startsWith("agreement"));
+  }
+}
