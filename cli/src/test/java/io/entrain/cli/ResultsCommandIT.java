@@ -123,6 +123,15 @@ final class ResultsCommandIT {
   }
 
   @Test
+  void shouldSayThatComparedSpikesAreNotThoseOfTheLastTest() {
+    String warning = "those of an earlier test";
+    succeed("test", network, "-n", 2, "-t", 1, "--spikes", "all", "--no-plot");
+    assertThat(succeed("compare", network, "--output", "json")).doesNotContain(warning);
+    succeed("test", network, "-n", 2, "-t", 1, "--seed", 5, "--no-plot");
+    assertThat(succeed("compare", network, "--output", "json")).contains(warning);
+  }
+
+  @Test
   void shouldRenewOnlyWhatIsComputedAgain() throws IOException {
     succeed("train", network, "-n", 1, "-t", 1);
     succeed("test", network, "-n", 4, "-t", 1, "--spikes", "all", "--no-plot");

@@ -45,7 +45,7 @@ import io.entrain.result.Document;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
-import io.entrain.result.provenance.StoredResult;
+import io.entrain.result.provenance.StoredResults;
 import io.entrain.result.table.ComparisonTables;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -80,7 +80,6 @@ public final class CompareJob {
   private static final double MAX_FANO_RATIO = 2;
 
   private static final int MAX_NAMES = 5;
-  private static final String SAVE_SPIKES = "a test with `spikes` all creates it";
 
   /**
    * The comparison.
@@ -159,7 +158,7 @@ public final class CompareJob {
   }
 
   private Result compareTest(IntFunction<Estimates> ofFold, boolean isScoreOfFit) {
-    Path spikes = request.savedIn == null ? spikesOfTest(network, reporter) : spikesOfTestIn(request.savedIn);
+    Path spikes = spikesOfTest(network, Objects.requireNonNullElse(request.savedIn, network.path()), reporter);
     SpikeTrains allModel = read(spikes);
     List<SessionTrials> sessions = RecordingValidator.read(recording, 0);
     SpikeTrains first = sessions.getFirst().read();
@@ -276,16 +275,16 @@ public final class CompareJob {
     return reporter.outputs().reading(List.of(recording.path()));
   }
 
-  private Path spikesOfTestIn(Path folder) {
-    Path spikes = spikesIn(folder, SAVE_SPIKES);
-    check(network.results().spikes(spikes));
-    return spikes;
-  }
-
-  /** The spikes of the last test. Refuses them, or warns, if they are those of other weights. */
-  static Path spikesOfTest(StoredNetwork network, Reporter reporter) {
-    Path spikes = spikesIn(network.path(), SAVE_SPIKES);
-    network.results().spikes().ifPresent(stored -> stored.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message)));
+  /** The spikes that a test has saved in a folder. Refuses them, or warns, if they are those of other weights or of an earlier test. */
+  static Path spikesOfTest(StoredNetwork network, Path folder, Reporter reporter) {
+    Path spikes = spikesIn(folder, "a test with `spikes` all creates it");
+    network.results().spikes(spikes).check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message));
+    if (StoredResults.precedeLastTest(spikes)) {
+      reporter.warn(
+          Warning.Kind.NOT_CURRENT,
+          "The compared spikes are those of an earlier test or fit, because the last test has not saved any in spikes.h5. To compare "
+              + "its trials, repeat it with `spikes` all.");
+    }
     return spikes;
   }
 
@@ -320,7 +319,7 @@ public final class CompareJob {
     PerturbationChoice choice = PerturbationResultsFile.choice(directory, name);
     Path home = PerturbationResultsFile.folder(directory, choice);
     Path spikes = spikesIn(home, "test the perturbation again with `spikes` all");
-    check(network.results().perturbation(spikes));
+    network.results().perturbation(spikes).check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message));
     ExpectedRates expected = ExpectedRates.of(network.directory(), choice);
     double fromMs = expected.fromMs();
     boolean mixed = choice.change() instanceof InputChange.Mix; // the same inputs in all tasks
@@ -350,10 +349,6 @@ public final class CompareJob {
     files.add(inputs.writeForComparison(folder, binMs));
     ResultFiles.COMPARISON.removeFrom(folder, files);
     return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());
-  }
-
-  private void check(StoredResult spikes) {
-    spikes.check(message -> reporter.warn(Warning.Kind.NOT_CURRENT, message));
   }
 
   private static Path spikesIn(Path folder, String advice) {

@@ -42,7 +42,7 @@ public final class CompareRatesJob {
       }
       reporter.holdResultsIn(directory);
       reporter.outputs().require(directory, ResultFiles.MEAN_RATES);
-      Path spikes = CompareJob.spikesOfTest(StoredNetwork.in(opened), reporter);
+      Path spikes = CompareJob.spikesOfTest(StoredNetwork.in(opened), opened.path(), reporter);
       SpikeTrains model = reporter.during("comparing with the recording", () -> SpikeTrains.read(spikes));
       List<MeanRateScore> scores = MeanRateScore.of(
           model, rates, opened.loaded().experiment().time().learnEveryMs(), binMs,

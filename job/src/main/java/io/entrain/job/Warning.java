@@ -49,7 +49,7 @@ public record Warning(Kind kind, String message) {
     WRONG_RATES,
     /** The network explains much less of the held-out responses than their denoised baseline. */
     FAILED_FIT,
-    /** A stored result describes other weights than the current ones. */
+    /** A stored result describes other weights than the current ones, or other trials than those of the last test. */
     NOT_CURRENT,
     /** The network was not trained for a shifted event or a mixed condition, or its fit has failed to follow such a shift. */
     UNTRAINED_INPUT,

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.upgrade.EarlierFits;
 import io.entrain.config.upgrade.EarlierResults;
+import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.JsonFields;
 import io.entrain.files.SafeText;
@@ -16,6 +17,7 @@ import io.entrain.training.checkpoint.Checkpoint;
 import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.checkpoint.TaskCorrelations;
 import io.entrain.training.checkpoint.WeightsId;
+import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResultsFile;
 import java.nio.file.Files;
@@ -146,6 +148,22 @@ public final class StoredResults {
   /** The spikes of a test that was saved in any folder. */
   public StoredResult spikes(Path file) {
     return simulation(file, testWithSpikes());
+  }
+
+  /**
+   * Whether a later test in the same folder has not saved its spikes. The mean currents in both files follow from the spikes of all
+   * neurons, so they tell apart any two tests that differ, also in files of earlier releases.
+   */
+  public static boolean precedeLastTest(Path spikes) {
+    try (Hdf5File saved = Hdf5File.open(spikes); Hdf5File test = Hdf5File.open(spikes.resolveSibling(TestResultsFile.NAME))) {
+      return saved.integer("/", "trials") != test.integer("/", "trials") || !Arrays.deepEquals(currents(saved), currents(test));
+    } catch (DataFileException _) {
+      return false; // without a test, the spikes cannot be taken for its own
+    }
+  }
+
+  private static double[][] currents(Hdf5File file) {
+    return InputBalance.read(file).stream().flatMap(task -> Stream.of(task.excitation(), task.inhibition())).toArray(double[][]::new);
   }
 
   /** A file in HDF5 with the results or the spikes of a perturbation. */
