@@ -3,6 +3,7 @@ package io.entrain.cli;
 import static io.entrain.cli.CommandRun.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.attributes.AttributeCsv;
 import io.entrain.files.Directories;
 import io.entrain.files.Sha256;
 import io.entrain.training.FewTrials;
@@ -230,6 +231,23 @@ class KeptFilesIT {
     assertThat(Files.readAllLines(table)).allMatch(line -> line.endsWith(",layer"));
     Files.writeString(table, "name\nmine\n");
     assertThat(new Request("", "init @own --rates @session.h5 -t 1").runIn(folder).err()).contains("neurons.csv", "is not replaced");
+  }
+
+  @Test
+  void shouldForgetTheColumnsOfAnEarlierRecordingButNotThoseOfTheUser() throws IOException {
+    List<String> untyped = Files.readAllLines(folder.resolve("spikes.csv")).stream().map(line -> line.replaceFirst(",[^,]*$", "")).toList();
+    Files.write(folder.resolve("spikes.csv"), untyped);
+    run(folder, "convert @spikes.csv @untyped.h5 --trials @trials.csv --window=0s:0.4s --folds=2");
+    Path table = folder.resolve("own/neurons.csv");
+    for (String next : List.of("@untyped.h5", "@fit/rates.h5 --bin 10ms")) {
+      Directories.remove(folder.resolve("own"));
+      run(folder, "init @own --rates @session.h5 -t 1");
+      assertThat(AttributeCsv.read(table).columns()).contains("id", "type");
+      Files.write(table, Files.readAllLines(table).stream().map(line -> line + ",layer").toList());
+      run(folder, "init @own -t 1 --rates " + next);
+      assertThat(AttributeCsv.read(table).columns()).as(next).contains("layer").doesNotContain("type");
+    }
+    assertThat(AttributeCsv.read(table).columns()).containsExactly("neuron", "layer");
   }
 
   @ParameterizedTest

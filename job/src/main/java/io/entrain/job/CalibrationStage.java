@@ -164,7 +164,7 @@ public final class CalibrationStage {
   private GivenSettings copyParameters(Path copy) {
     GivenSettings seed = new GivenSettings(settings.source(), List.of("seed = " + config().seed()));
     BaseParameters base = BaseParameters.forInitialisation(directory, settings);
-    base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE);
+    base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE, NeuronAttributes.RECORDED_COLUMNS);
     return base.inCopy(seed);
   }
 

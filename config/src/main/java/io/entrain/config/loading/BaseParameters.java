@@ -118,11 +118,11 @@ public final class BaseParameters {
    *
    * @param given the settings with which the copy will be used
    * @param header comment at the beginning of the file
-   * @param otherFile name of another file that is copied if it exists
+   * @param otherFiles names of other files that are copied if they exist
    */
-  public void copyTo(Path target, GivenSettings given, String header, String otherFile) {
+  public void copyTo(Path target, GivenSettings given, String header, String... otherFiles) {
     Directories.create(target);
-    Stream.concat(NamedFile.in(with(given).parameters()).stream().map(NamedFile::path), Stream.of(Path.of(otherFile)))
+    Stream.concat(NamedFile.in(with(given).parameters()).stream().map(NamedFile::path), Stream.of(otherFiles).map(Path::of))
         .filter(path -> !path.isAbsolute() && Files.exists(directory.resolve(path))).forEach(path -> {
           Directories.create(Directories.of(target.resolve(path)));
           AtomicFile.copy(directory.resolve(path), target.resolve(path));

@@ -72,7 +72,8 @@ public final class ExperimentFiles {
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, INITIAL, PARAMETERS,
-          StartingCouplingsFile.NAME, NeuronAttributes.FILE, GivenSettings.FILE_NAME, OPTIONS, PROVENANCE);
+          StartingCouplingsFile.NAME, NeuronAttributes.FILE, NeuronAttributes.RECORDED_COLUMNS, GivenSettings.FILE_NAME, OPTIONS,
+          PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
   static final String GROUP = "wpIndexIn/group";
@@ -100,8 +101,9 @@ public final class ExperimentFiles {
     return config;
   }
 
-  public void writeNeurons(AttributeTable neurons) {
+  public void writeNeurons(AttributeTable neurons, TargetPlan plan) {
     NeuronAttributes.write(directory, neurons);
+    NeuronAttributes.noteRecordedColumns(directory, plan);
   }
 
   /** Where a file of the initialisation is, or is to be written. */

@@ -6,12 +6,14 @@ import io.entrain.attributes.CalciumImaging;
 import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
+import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
+import io.entrain.files.TextFile;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.RecordedTrials;
-import io.entrain.recordings.TargetSource;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFile;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +39,14 @@ public final class NeuronAttributes {
   /** Name of the file in a data directory. It has a row for each neuron. */
   public static final String FILE = "neurons.csv";
 
+  /** Has a checksum for each column that the last initialisation has taken from its recording. Any other column is the user's. */
+  public static final String RECORDED_COLUMNS = "recorded-columns.txt";
+
   private static final String NUMBER = "neuron";
   private static final String ID = "id";
+
+  /** The columns that an initialisation makes up. */
+  private static final List<String> MADE_UP = List.of(NUMBER, NeuronRole.COLUMN, RecordedUnits.COLUMN);
 
   /** The steps of a job ask for the same table about ten times, and that of a large network takes a third of a second to parse. */
   private static final AtomicReference<@Nullable Parsed> LAST_PARSED = new AtomicReference<>();
@@ -55,6 +64,20 @@ public final class NeuronAttributes {
     }
   }
 
+  /** Notes which columns of the file, as it is now, come from the recording of these targets. */
+  static void noteRecordedColumns(Path directory, TargetPlan plan) {
+    recordedIn(plan).filter(recorded -> !recorded.columns().isEmpty()).ifPresent(recorded -> {
+      AttributeTable written = withoutHidden(directory);
+      AtomicFile.writeText(
+          directory.resolve(RECORDED_COLUMNS),
+          recorded.columns().stream().map(column -> checksumLine(written, column) + "\n").collect(Collectors.joining()));
+    });
+  }
+
+  private static String checksumLine(AttributeTable table, String column) {
+    return Sha256.fingerprint(String.join("\n", table.texts(column))) + " " + column;
+  }
+
   /**
    * Reads the file. If the user has sorted its rows, their numbers, from 1 or 0, give the order.
    *
@@ -62,20 +85,20 @@ public final class NeuronAttributes {
    * @throws DataFileException if it does not have a row for each neuron
    */
   public static AttributeTable read(Path directory, int neurons) {
-    return read(directory, neurons, _ -> {});
-  }
-
-  private static AttributeTable read(Path directory, int neurons, Consumer<String> notes) {
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       return AttributeTable.ofRows(neurons);
     }
-    AttributeTable table = parse(file, notes);
+    AttributeTable table = parse(file, _ -> {});
     if (table.rows() != neurons) {
-      throw new DataFileException(
-          file, "has " + table.rows() + " rows", "must have one for each of the " + neurons + " neurons, or be deleted");
+      throw wrongRows(directory, table, neurons);
     }
     return ordered(table);
+  }
+
+  private static DataFileException wrongRows(Path directory, AttributeTable table, int neurons) {
+    return new DataFileException(
+        directory.resolve(FILE), "has " + table.rows() + " rows", "must have one for each of the " + neurons + " neurons, or be deleted");
   }
 
   /** What a data directory knows of its neurons and of the conditions of its tasks. */
@@ -96,52 +119,81 @@ public final class NeuronAttributes {
   }
 
   /**
-   * What the recording says of the neurons; if it says nothing, what the data directory says.
+   * What the recording and the user say of the neurons. Nothing remains of an earlier recording.
    *
    * @param notes receives what the user should know about the file
    */
   public static AttributeTable of(Path directory, TargetPlan plan, int neurons, Consumer<String> notes) {
-    Optional<TargetPlan.Recording> recording = plan.recording();
-    Optional<AttributeTable> recorded =
-        recording.map(TargetPlan.Recording::source).map(TargetSource::files).flatMap(files -> ConvertedRecording.neurons(files.getFirst()));
-    if (recorded.isPresent()) {
-      return withOwnColumns(recorded.get().select(recording.orElseThrow().tables().columnOfNeuron()), directory);
+    Path file = directory.resolve(FILE);
+    Optional<AttributeTable> recorded = recordedIn(plan);
+    if (!Files.exists(file)) {
+      return recorded.orElseGet(() -> AttributeTable.ofRows(neurons));
     }
-    return withoutHidden(directory).filter(table -> table.rows() == neurons)
-        .orElseGet(() -> isLeftOver(directory, neurons) ? AttributeTable.ofRows(neurons) : read(directory, neurons, notes))
-        .without(RecordedUnits.COLUMN);
+    if (recorded.isPresent()) {
+      return withOwnColumns(recorded.get(), directory, notes);
+    }
+    AttributeTable all = ordered(parse(file, notes));
+    AttributeTable units = withoutHidden(directory);
+    AttributeTable stored = units.rows() == neurons ? units : all;
+    AttributeTable own = without(stored, recordedColumns(directory));
+    if (own.rows() == neurons) {
+      return own.without(RecordedUnits.COLUMN);
+    } else if (Files.exists(directory.resolve(ExperimentFiles.PARAMETERS)) && without(own, MADE_UP).columns().isEmpty()) {
+      return AttributeTable.ofRows(neurons); // an earlier initialisation has left it over
+    }
+    throw wrongRows(directory, all, neurons);
   }
 
-  /** Whether the file has only the columns that an earlier initialisation has made up, and for another number of neurons. */
-  private static boolean isLeftOver(Path directory, int neurons) {
-    AttributeTable stored = stored(directory);
-    return Files.exists(directory.resolve(ExperimentFiles.PARAMETERS)) && stored.rows() != neurons
-        && List.of(NUMBER, NeuronRole.COLUMN, RecordedUnits.COLUMN).containsAll(stored.columns());
+  /** What the recording of these targets says of the neurons. */
+  private static Optional<AttributeTable> recordedIn(TargetPlan plan) {
+    return plan.recording().flatMap(
+        recording -> ConvertedRecording.neurons(recording.source().files().getFirst())
+            .map(units -> units.select(recording.tables().columnOfNeuron())));
+  }
+
+  /** The columns of the file that are still as the last initialisation has taken them from its recording. */
+  private static List<String> recordedColumns(Path directory) {
+    Path noted = directory.resolve(RECORDED_COLUMNS);
+    List<String> lines = Files.exists(noted) ? TextFile.read(noted).lines().toList() : List.of();
+    AttributeTable stored = withoutHidden(directory);
+    return stored.columns().stream().filter(column -> lines.contains(checksumLine(stored, column))).toList();
+  }
+
+  private static AttributeTable without(AttributeTable table, List<String> columns) {
+    return columns.stream().reduce(table, AttributeTable::without, (first, _) -> first);
   }
 
   /**
-   * Adds the columns that the user has written into the file. A file with ids comes from a recording, and counts only for the same units.
+   * Adds the columns that the user has written into the file. A file with ids whose origin is not noted, such as a copy, comes from a
+   * recording, and counts only for the same units.
    *
    * @throws ConfigException if the recording would replace a table of the user
    */
-  private static AttributeTable withOwnColumns(AttributeTable recorded, Path directory) {
-    AttributeTable stored = withoutHidden(directory).orElseGet(() -> stored(directory));
-    AttributeTable own = stored.without(NUMBER).without(RecordedUnits.COLUMN).without(NeuronRole.COLUMN);
-    boolean sameUnits = own.rows() == recorded.rows() && (!own.has(ID) || recorded.has(ID) && own.texts(ID).equals(recorded.texts(ID)));
-    boolean agrees =
-        sameUnits && own.columns().stream().filter(recorded::has).allMatch(name -> own.texts(name).equals(recorded.texts(name)));
-    if (!own.columns().isEmpty() && !agrees && !own.has(ID)) {
+  private static AttributeTable withOwnColumns(AttributeTable recorded, Path directory, Consumer<String> notes) {
+    AttributeTable stored = withoutHidden(directory);
+    AttributeTable own = without(without(stored, MADE_UP), recordedColumns(directory));
+    boolean sameRows = own.rows() == recorded.rows();
+    boolean sameIds = stored.has(ID) && recorded.has(ID) && stored.texts(ID).equals(recorded.texts(ID));
+    if (own.columns().isEmpty() || own.has(ID) && !sameIds) {
+      return recorded;
+    }
+    if (!sameIds
+        && !(sameRows && own.columns().stream().filter(recorded::has).allMatch(name -> own.texts(name).equals(recorded.texts(name))))) {
       throw new ConfigException(
           directory.resolve(FILE) + ": describes the neurons otherwise than the recording, and is not replaced; move it elsewhere");
     }
-    return sameUnits ? recorded.with(recorded.columns().stream().reduce(own, AttributeTable::without, (first, _) -> first)) : recorded;
+    if (stored.has(ID) && !sameIds) {
+      notes.accept(
+          FILE + " keeps your columns, but its units now have other ids: " + SafeText.printableWords(String.join(", ", own.columns())));
+    }
+    return recorded.with(without(own, recorded.columns()));
   }
 
-  /** The rows of the recorded neurons, if an earlier initialisation has added hidden ones to the file. */
-  private static Optional<AttributeTable> withoutHidden(Path directory) {
+  /** The rows of the file, except those of hidden neurons that an earlier initialisation has added. */
+  private static AttributeTable withoutHidden(Path directory) {
     AttributeTable all = stored(directory);
     RecordedUnits units = RecordedUnits.of(all);
-    return units.hiddenCount() > 0 ? Optional.of(units.select(all)) : Optional.empty();
+    return units.hiddenCount() > 0 ? units.select(all) : all;
   }
 
   /**
