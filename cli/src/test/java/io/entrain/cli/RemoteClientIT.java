@@ -13,6 +13,7 @@ import io.entrain.cluster.run.Job;
 import io.entrain.cluster.transfer.CheckpointHistory;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.cluster.transfer.Parts;
+import io.entrain.files.HeldResults;
 import io.entrain.request.InitRequest;
 import io.entrain.request.TestRequest;
 import java.io.IOException;
@@ -20,10 +21,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** People with personal tokens whose directories are outside of the root of a node in this JVM. */
 @DisabledOnOs(OS.WINDOWS)
@@ -84,6 +89,28 @@ class RemoteClientIT {
     assertThat(copy.resolve("my notes/a+b&c.bin")).hasBinaryContent(large);
     CommandRun.succeed("train", sent, "-n", 3, "--threads", 1);
     assertThat(CommandRun.succeed("verify", copy, sent).strip()).endsWith("identical");
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"test, test.h5", "init, param.json"})
+  void shouldLetAJobWaitForACommandInItsDirectoryAndNameIt(String command, String result) throws IOException {
+    Path data = TinyNetwork.in(node.root().resolve("turns-" + command), "");
+    boolean tests = command.equals("test");
+    if (tests) {
+      CommandRun.succeed("init", data, "--threads", 1);
+    }
+    String name = data.getFileName().toString();
+    try (HeldResults local = new HeldResults()) {
+      local.hold(List.of(tests ? HeldResults.Name.resultsIn(data) : HeldResults.Name.of(data)), _ -> {}, () -> true);
+      as("token", ExitCode.OK, command, data, "--submit");
+      String waiting = "is in use by process " + ProcessHandle.current().pid();
+      Awaitility.await().atMost(Duration.ofMinutes(5))
+          .until(() -> as("token", ExitCode.OK, "logs", name).out().contains(waiting) || Files.exists(data.resolve(result)));
+      assertThat(data.resolve(result)).doesNotExist();
+    }
+    Awaitility.await().atMost(Duration.ofMinutes(5)).until(() -> as("token", ExitCode.OK, "status", name).out().contains("completed"));
+    assertThat(data.resolve(result)).exists();
   }
 
   @Test

@@ -28,18 +28,26 @@ public final class HeldResults implements AutoCloseable {
   private int users = 1;
 
   /** What can be held. {@code shown}: its path in messages. */
-  public record Name(Path shown, Path lockFile) {
+  public record Name(Path shown, Path lockFile, boolean shared) {
     /** A file or a directory, which need not exist. Its lock is beside it. */
     public static Name of(Path path) {
       Path absolute = path.toAbsolutePath();
       Path parent = absolute.getParent();
       Path real = parent == null || Files.isDirectory(path) ? real(absolute) : real(parent).resolve(absolute.getFileName());
-      return new Name(path, real.resolveSibling("." + real.getFileName() + ".lock").toAbsolutePath());
+      return new Name(path, real.resolveSibling("." + real.getFileName() + ".lock").toAbsolutePath(), false);
     }
 
     /** The last test in a folder, and what shows or follows from it: figures, comparisons, the analysis and the report. */
     public static Name resultsIn(Path folder) {
-      return new Name(folder, real(folder.toAbsolutePath()).resolve(".results-lock"));
+      return new Name(folder, real(folder.toAbsolutePath()).resolve(".results-lock"), false);
+    }
+
+    /**
+     * The same for the processes of a cluster, which take turns with commands but not with each other. A cluster gives a directory to one
+     * job at a time, and there a process that hangs must not keep out its successor.
+     */
+    public Name ofCluster() {
+      return new Name(shown, lockFile, true);
     }
 
     /** The path without links, as far as it exists. */
@@ -69,7 +77,7 @@ public final class HeldResults implements AutoCloseable {
     for (Name name : names.stream().sorted(Comparator.comparing(Name::lockFile)).toList()) {
       long beganNs = System.nanoTime();
       AtomicReference<String> reported = new AtomicReference<>("");
-      locks.computeIfAbsent(name.lockFile, file -> ResultLock.acquire(file, holder -> {
+      locks.computeIfAbsent(name.lockFile, file -> ResultLock.acquire(file, name.shared, holder -> {
         String message = name.shown + ": is in use by " + holder;
         if (cancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) {
           throw new CancellationException("cancelled while waiting: " + message);

@@ -3,6 +3,7 @@ package io.entrain.files;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps other threads and processes from a result while one command writes or reads its files. Unlike a {@link RunLock}, it is waited for,
  * and its hidden file exists only while it is held, or after its holder was killed. Where no such file can be made or locked, as in a
- * read-only directory, it excludes only the threads of this process.
+ * read-only directory, it excludes only the threads of this process. Processes that share a lock do not exclude each other.
  */
 final class ResultLock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ResultLock.class);
@@ -40,13 +41,16 @@ final class ResultLock implements AutoCloseable {
   private static final Map<Path, String> HELD = new ConcurrentHashMap<>();
 
   private final Path file;
+  private final boolean shared;
   /** The folders that are made only for the file, the innermost first. */
   private final List<Path> newFolders;
   private @Nullable FileChannel channel;
+  private @Nullable FileLock locked;
   private int missingFolders;
 
-  private ResultLock(Path file) {
+  private ResultLock(Path file, boolean shared) {
     this.file = file;
+    this.shared = shared;
     newFolders = Stream.iterate(file.getParent(), folder -> folder != null && Files.notExists(folder), Path::getParent).toList();
   }
 
@@ -56,8 +60,8 @@ final class ResultLock implements AutoCloseable {
    * @param file a real path
    * @param waiting receives the holder after each attempt that fails, and may end the wait with an exception
    */
-  static ResultLock acquire(Path file, Consumer<String> waiting) {
-    ResultLock lock = new ResultLock(file);
+  static ResultLock acquire(Path file, boolean shared, Consumer<String> waiting) {
+    ResultLock lock = new ResultLock(file, shared);
     for (String holder = lock.attempt(); holder != null; holder = lock.attempt()) {
       waiting.accept(holder);
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
@@ -67,7 +71,7 @@ final class ResultLock implements AutoCloseable {
 
   /** Returns the holder if that is another one, and null if this one is. */
   private @Nullable String attempt() {
-    String owner = LockOwner.here("this machine", Instant.now().truncatedTo(ChronoUnit.SECONDS)).toString();
+    String owner = LockOwner.here(RunLock.thisNode(), Instant.now().truncatedTo(ChronoUnit.SECONDS)).toString();
     String holder = HELD.putIfAbsent(file, owner);
     if (holder == null) {
       holder = lockFile(owner);
@@ -85,9 +89,9 @@ final class ResultLock implements AutoCloseable {
       FileChannel opened =
           FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
       channel = opened;
-      boolean free = opened.tryLock(TemporaryFile.LOCKED_BYTE, 1, false) != null;
+      locked = opened.tryLock(TemporaryFile.LOCKED_BYTE, 1, shared);
       String earlier = text(opened);
-      if (earlier.startsWith(DELETED) || !free) {
+      if (earlier.startsWith(DELETED) || locked == null) {
         return earlier.startsWith(DELETED) || earlier.isEmpty() ? UNKNOWN_OWNER : SafeText.printableWords(earlier);
       }
       write(opened.truncate(0), owner);
@@ -116,7 +120,7 @@ final class ResultLock implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (channel != null) {
+      if (channel != null && isLastHolder(channel)) {
         Files.delete(file);
         write(channel, DELETED);
       }
@@ -130,6 +134,15 @@ final class ResultLock implements AutoCloseable {
       closeChannel();
       HELD.remove(file);
     }
+  }
+
+  /** Only the holder of the exclusive lock may delete the file. Another one may do so while the shared lock is exchanged for it. */
+  private boolean isLastHolder(FileChannel opened) throws IOException {
+    if (!shared || locked == null) {
+      return true;
+    }
+    locked.release();
+    return opened.tryLock(TemporaryFile.LOCKED_BYTE, 1, false) != null && !text(opened).startsWith(DELETED);
   }
 
   private void closeChannel() {

@@ -105,9 +105,14 @@ public final class RunLock implements AutoCloseable {
     return forThisProcess(dataDirectory, true, warnings);
   }
 
+  /** The name that other processes see for this machine. */
+  static String thisNode() {
+    return System.getProperty(NODE_PROPERTY, "this machine");
+  }
+
   private static RunLock forThisProcess(Path dataDirectory, boolean shared, Consumer<String> warnings) {
     try {
-      return acquire(dataDirectory, LockOwner.here(System.getProperty(NODE_PROPERTY, "this machine"), Instant.now()), shared, warnings);
+      return acquire(dataDirectory, LockOwner.here(thisNode(), Instant.now()), shared, warnings);
     } catch (RunLockedException e) {
       throw new ConfigException(e.getMessage(), e);
     }

@@ -51,14 +51,10 @@ public final class Reporter implements JobListener {
     return step.get();
   }
 
-  /**
-   * Waits until no other call uses these results, and keeps them until the caller of the job has used them. A cluster gives a directory to
-   * one job at a time, and there a process that hangs must not keep out its successor.
-   */
+  /** Waits until no other call uses these results, and keeps them until the caller of the job has used them. */
   public void hold(List<HeldResults.Name> names) {
-    if (!context.otherNodes().isCluster()) {
-      held.hold(names, this::waiting, this::cancelRequested);
-    }
+    boolean submitted = context.otherNodes().isCluster();
+    held.hold(names.stream().map(name -> submitted ? name.ofCluster() : name).toList(), this::waiting, this::cancelRequested);
   }
 
   /** The same for the last test in each of these folders, and for what follows from it. */

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -39,6 +40,17 @@ public abstract sealed class Request extends OptionGroup
   /** The name of the command. */
   public final String command() {
     return getClass().getAnnotation(Command.class).name();
+  }
+
+  /** The directory that this request makes. Commands and submitted jobs take turns for it, so that the later one finds it complete. */
+  public final Optional<Path> directoryToMake() {
+    return Optional.ofNullable(switch (this) {
+      case SweepRequest sweep -> sweep.directory.resolve(SweepRequest.FOLDER);
+      case Submittable job when job.createsDirectory() -> job.directory;
+      case RewireRequest rewire -> rewire.directory;
+      case ImportRequest imported -> imported.directory;
+      default -> null;
+    });
   }
 
   /** The format of the figures that are to be drawn; null: none. */

@@ -25,6 +25,9 @@ import picocli.CommandLine.Option;
       "Commas separate values, unless they are in quotes, brackets or braces: --set \"tau_Ij = [10, 20], [10, 50]\" gives two lists."
     })
 public final class SweepRequest extends Submittable {
+  /** The folder in the data directory that gets the networks. */
+  public static final String FOLDER = "sweep";
+
   public static final int DEFAULT_TRIALS = 40;
 
   @Section(Section.MAIN)

@@ -29,7 +29,6 @@ import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
 import io.entrain.job.sweep.SweepJob;
-import io.entrain.job.variant.SweepFolder;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.ConvertRequest;
@@ -53,7 +52,6 @@ import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,7 +63,7 @@ public final class JobOutputs implements JobOutput.Provider {
   /** Runs a job on this machine, shows it, and returns the exit code. {@code command}: what continues it if it is stopped. */
   public static int run(Request request, Screen screen, String command, @Nullable Integer threads, @Nullable Integer gpus) {
     try (Shown<?, ?> shown = open(request, screen, command)) {
-      directoryMadeBy(request).map(HeldResults.Name::of).ifPresent(shown.console::hold);
+      request.directoryToMake().map(HeldResults.Name::of).ifPresent(shown.console::hold);
       Object result = shown.run(threads, gpus);
       return switch (result) {
         case FitJob.Result fit -> exitCode(((FitRequest) request).directory, fit.evaluation().isPresent(), fit.warnings());
@@ -76,17 +74,6 @@ public final class JobOutputs implements JobOutput.Provider {
         default -> ExitCode.OK;
       };
     }
-  }
-
-  /** Commands that make the same directory take turns, so that the later one finds it complete. */
-  private static Optional<Path> directoryMadeBy(Request request) {
-    return Optional.ofNullable(switch (request) {
-      case SweepRequest sweep -> sweep.directory.resolve(SweepFolder.NAME);
-      case Submittable job when job.createsDirectory() -> job.directory;
-      case RewireRequest rewire -> rewire.directory;
-      case ImportRequest imported -> imported.directory;
-      default -> null;
-    });
   }
 
   private static int exitCode(Path directory, boolean complete, List<Warning> warnings) {
@@ -178,6 +165,11 @@ public final class JobOutputs implements JobOutput.Provider {
     @Override
     public OutputCheck outputs() {
       return console.outputs();
+    }
+
+    @Override
+    public HeldResults heldResults() {
+      return console.heldResults();
     }
 
     @Override

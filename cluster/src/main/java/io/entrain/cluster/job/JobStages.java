@@ -1,6 +1,7 @@
 package io.entrain.cluster.job;
 
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.files.HeldResults;
 import io.entrain.job.EmbedJob;
 import io.entrain.job.FailedFitException;
 import io.entrain.job.InitJob;
@@ -22,6 +23,7 @@ import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.InitRequest;
 import io.entrain.request.PerturbRequest;
+import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.training.LoopSummary;
@@ -33,13 +35,11 @@ import java.util.concurrent.CancellationException;
 
 /** Runs a submitted job in this process, and stores its {@link JobResult}. */
 final class JobStages {
-  private final JobOrder order;
   private final Path directory;
   private final JobOutput output;
   private final JobContext context;
 
   private JobStages(JobOrder order, SupervisorClient supervisor, JobOutput output) {
-    this.order = order;
     this.output = output;
     directory = order.directory();
     context = order.hardware().context(supervisor, supervisor, new Listener(output, supervisor, order.job().hasTasks()));
@@ -52,9 +52,14 @@ final class JobStages {
       supervisor.work(new SubtaskWorker(context, new SubtaskListener(supervisor)));
       return false;
     }
+    Submittable request = order.job().in(order.directory());
     try (JobOutput output = ServiceLoader.load(JobOutput.Provider.class).findFirst()
-        .map(provider -> provider.open(order.job().in(order.directory()), supervisor::print)).orElse(JobOutput.NONE)) {
-      Optional<JobResult> result = new JobStages(order, supervisor, output).run();
+        .map(provider -> provider.open(request, supervisor::print)).orElse(JobOutput.NONE);
+        HeldResults held = output.heldResults()) {
+      held.hold(
+          request.directoryToMake().stream().map(made -> HeldResults.Name.of(made).ofCluster()).toList(),
+          output::waiting, supervisor::stopRequested);
+      Optional<JobResult> result = new JobStages(order, supervisor, output).run(request);
       result.ifPresent(complete -> {
         complete.write(order.directory(), order.run());
         FailedFitException.throwIfFailed(order.directory(), complete.warnings());
@@ -64,8 +69,8 @@ final class JobStages {
   }
 
   /** Returns the result; empty if the job was stopped. */
-  private Optional<JobResult> run() {
-    return switch (order.job().in(directory)) {
+  private Optional<JobResult> run(Submittable request) {
+    return switch (request) {
       case InitRequest init -> Optional.of(JobResult.Initialised.of(shown(InitJob.run(init, context))));
       case FitRequest fit -> JobResult.Fitted.of(shown(FitJob.run(fit, context)));
       case CrossValidateRequest all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(all, context)));
@@ -128,6 +133,11 @@ final class JobStages {
     @Override
     public OutputCheck outputs() {
       return output.outputs();
+    }
+
+    @Override
+    public HeldResults heldResults() {
+      return output.heldResults();
     }
 
     @Override

@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.HeldResults;
 import io.entrain.files.RunLock;
 import io.entrain.files.RunLockedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +71,22 @@ class RunLockIT {
           .withMessageContaining("is in use by process " + other.pid());
       other.kill();
       Awaitility.await().untilAsserted(() -> acquire(directory).close());
+    }
+  }
+
+  @Test
+  void shouldLetAProcessOfAJobKeepCommandsFromItsResultsButNotItsSuccessor() throws IOException {
+    HeldResults.Name results = HeldResults.Name.resultsIn(directory);
+    try (RunProcess hanging = new RunProcess("job", directory); HeldResults command = new HeldResults()) {
+      hanging.await("ready");
+      try (HeldResults successor = new HeldResults()) {
+        successor.hold(List.of(results.ofCluster()), _ -> {}, () -> true);
+      }
+      assertThatExceptionOfType(CancellationException.class).isThrownBy(() -> command.hold(List.of(results), _ -> {}, () -> true))
+          .withMessageContaining("is in use by process");
+      hanging.go();
+      assertThat(hanging.remainingLines()).isEmpty();
+      assertThat(directory).isEmptyDirectory();
     }
   }
 

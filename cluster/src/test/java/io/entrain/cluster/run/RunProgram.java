@@ -4,10 +4,12 @@ import io.entrain.cluster.run.store.EpochClaim;
 import io.entrain.cluster.run.store.RunIndex;
 import io.entrain.cluster.run.store.RunIndex.Submission;
 import io.entrain.cluster.run.store.RunRecordStore;
+import io.entrain.files.HeldResults;
 import io.entrain.files.LockOwner;
 import io.entrain.files.RunLock;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** Works on a directory of runs in a separate process, for tests that kill it or run two of them at the same time. */
@@ -23,6 +25,12 @@ final class RunProgram {
       case "submit" -> submit(directory, args[2]);
       case "lock" -> hold(RunLock.acquire(directory, LockOwner.here("alpha", Samples.NOON), System.out::println));
       case "share" -> hold(RunLock.shared(directory, System.out::println));
+      case "job" -> {
+        HeldResults held = new HeldResults();
+        held.hold(List.of(HeldResults.Name.resultsIn(directory).ofCluster()), System.out::println, () -> false);
+        awaitStart();
+        held.close();
+      }
       default -> throw new IllegalArgumentException(args[0]);
     }
   }

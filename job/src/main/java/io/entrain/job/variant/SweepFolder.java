@@ -11,6 +11,7 @@ import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.files.TextFile;
 import io.entrain.request.InitSources;
+import io.entrain.request.SweepRequest;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Refits;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  */
 public final class SweepFolder {
   /** Name of the folder in a data directory. */
-  public static final String NAME = "sweep";
+  public static final String NAME = SweepRequest.FOLDER;
 
   /** Records the parameters that the networks have in common. */
   private static final String COMMON = "common.json";
