@@ -336,9 +336,7 @@ class Experiment:
             if passed["signals"] and not any(passed.get(name) for name in ("save_in", "spikes", "record")):
                 passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
-            effect = PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
-        effect._disown_other_spikes(shown.files)
-        return effect
+            return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
     def scan(
         self,
@@ -436,13 +434,15 @@ class Experiment:
     def results(self) -> TestResults:
         """Results of the last test. Warns if it was not one of the default checkpoint, and fails if its weights were replaced since."""
         if folder := stored.last_simulation(self._ready()):
-            return TestResults(folder / "test.h5", alignment.of(self.directory))
+            with command.reading(folder / "test.h5"):
+                return TestResults(folder / "test.h5", alignment.of(self.directory))
         return self._stored_test()
 
     def _stored_test(self) -> TestResults:
         file = self._file("test.h5", "run test() first")
-        stored.check(self.directory, file.name)
-        return TestResults(file, alignment.of(self.directory))
+        with command.reading(file):
+            stored.check(self.directory, file.name)
+            return TestResults(file, alignment.of(self.directory))
 
     @property
     def perturbations(self) -> List[str]:
@@ -457,8 +457,10 @@ class Experiment:
         if name not in self.perturbations:
             known = ", ".join(self.perturbations) or "there are none"
             raise EntrainError(f"name = {name!r}: must be one of the perturbations in {self.directory}: {known}")
-        stored.check(self.directory, f"perturbations/{name}-verdicts.csv")
-        return PerturbationResults._stored(self.directory / "perturbations" / f"{name}.h5", alignment.of(self.directory))
+        file = self.directory / "perturbations" / f"{name}.h5"
+        with command.reading(file):
+            stored.check(self.directory, f"perturbations/{name}-verdicts.csv")
+            return PerturbationResults._stored(file, alignment.of(self.directory))
 
     def learning_curve(self) -> Record:
         """The learning curve: a record with an array for each column of ``learning-curve.csv``."""

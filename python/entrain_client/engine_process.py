@@ -154,10 +154,10 @@ def running(launcher: str, words: Sequence[str]) -> Iterator[Engine]:
 
 
 @contextmanager
-def holding(launcher: str, paths: Sequence[str]) -> Iterator[None]:
-    """Runs the commands of this thread in one engine, which holds their results and these paths until the outermost block ends."""
+def holding(launcher: str, request: Sequence[str]) -> Iterator[None]:
+    """Runs the commands of this thread in one engine, which holds their results and those of the request until the outermost block ends."""
     outer = getattr(_holder, "engine", None)
-    with running(launcher, ["hold", *paths]) as engine:
+    with running(launcher, request) as engine:
         if list(engine.output()) or engine.code != 0:
             raise OSError("\n".join(engine.messages) or f"has ended with exit code {engine.code}")
         _holder.engine = engine

@@ -2,7 +2,7 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, Optional, Sequence, Union, cast
+from typing import Any, ContextManager, Dict, List, Mapping, Optional, Sequence, Union, cast
 
 import h5py
 import numpy as np
@@ -236,12 +236,13 @@ class FittedNetwork(Experiment):
     @property
     def comparison(self) -> Optional[Comparison]:
         """How well it explains the recording. None if it was not compared, or if the compared weights were replaced since."""
-        version = stored.version(self._ready())
-        current = (self.directory / _COMPARISON).exists() and self._state(_COMPARISON) != "stale"
-        if version != self._comparison_version:
-            self._comparison = read_comparison(self.directory, self.directory, self.warnings) if current else None
-            self._comparison_version = version
-        return self._comparison
+        with self._reading():
+            version = stored.version(self.directory)
+            current = (self.directory / _COMPARISON).exists() and self._state(_COMPARISON) != "stale"
+            if version != self._comparison_version:
+                self._comparison = read_comparison(self.directory, self.directory, self.warnings) if current else None
+                self._comparison_version = version
+            return self._comparison
 
     @property
     def document(self) -> Optional[Document]:
@@ -293,6 +294,10 @@ class FittedNetwork(Experiment):
         """
         return self._fit.get("signals") if self._state("fit.json") == "current" else None
 
+    def _reading(self) -> ContextManager[None]:
+        """A block in which no other call can replace the last test or a comparison."""
+        return command.reading(self._ready() / "test.h5")
+
     def _state(self, file: str) -> str:
         """The state of a result. Warns unless it is current."""
         found = stored.state(self._ready(), file)
@@ -320,10 +325,11 @@ class FittedNetwork(Experiment):
 
     def predict(self) -> Prediction:
         """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them."""
-        folder = stored.last_comparison(self._ready())
-        if folder == self.directory:
-            return self._own_prediction()
-        return Prediction(folder / _COMPARED_RATES, alignment.of(self.directory), self._stored_test().learn_every_ms)
+        with self._reading():
+            folder = stored.last_comparison(self.directory)
+            if folder == self.directory:
+                return self._own_prediction()
+            return Prediction(folder / _COMPARED_RATES, alignment.of(self.directory), self._stored_test().learn_every_ms)
 
     def _own_prediction(self) -> Prediction:
         file = self._file(_COMPARED_RATES, "test the network with spikes='all', and compare() it with its recording")
@@ -335,14 +341,15 @@ class FittedNetwork(Experiment):
 
         ``ax``: two rows of four axes to draw on. Needs Matplotlib; returns its figure.
         """
-        results = self._stored_test()
+        with self._reading():
+            results = self._stored_test()
+            compared = stored.state(self.directory, _COMPARISON)
+            same_weights = compared.state != "stale" and compared.get("checkpoint_loop") in (None, results.checkpoint_loop)
+            rates = self._own_prediction() if same_weights and (self.directory / _COMPARED_RATES).exists() else None
         order = results.neurons[np.argsort(-np.nan_to_num(results.correlation_mean[task][results.neurons]))]
         chosen = order[np.linspace(0, len(order) - 1, min(4, len(order))).astype(int)]
-        compared = stored.state(self.directory, _COMPARISON)
-        same_weights = compared.state != "stale" and compared.get("checkpoint_loop") in (None, results.checkpoint_loop)
-        if not (same_weights and (self.directory / _COMPARED_RATES).exists()):
+        if rates is None:
             return results.plot(self.recording.unit_ids[chosen], task, ax)
-        rates = self._own_prediction()
         label = "held-out trials" if rates.held_out else "recorded"
         return results._plot(chosen, task, rates.model_hz[task][:, chosen], rates.recorded_hz[task][:, chosen], label, ax)
 

@@ -231,11 +231,6 @@ class PerturbationResults:
         self.warnings += review.get("caveats", ())
         self.document: Optional[Document] = document_of(review)
 
-    def _disown_other_spikes(self, written: Collection[str]) -> None:
-        """Disowns the spikes unless they are among these files of the command. Those of an earlier call may have another seed."""
-        if not any(Path(file).name == self._spikes.path.name for file in written):
-            self._origin = ()
-
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
         """Reads the results with the verdicts and warnings beside them."""

@@ -2,8 +2,9 @@
 
 import os
 import re
+from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import TYPE_CHECKING, Any, Dict, Iterator, List, Mapping, Optional, Sequence, Set, Tuple, Union
 
 import numpy as np
 
@@ -52,10 +53,15 @@ class Scan:
 
         ``name``: that of the scan; for ``entrain perturb --perturbations``, that of the file without ``.csv``.
         """
-        scan = _read(Path(directory), name)
-        for effect in scan.effects:
-            stored.check(effect._file.parents[1], f"perturbations/{effect.name}-verdicts.csv")
-        return scan
+        files: Set[Path] = set()
+        while True:  # all files must be held at once, but only the lists say which they are
+            with command.reading(*files):
+                held, files = files, _main_files(Path(directory), name)
+                if files <= held:
+                    scan = _read(Path(directory), name)
+                    for effect in scan.effects:
+                        stored.check(effect._file.parents[1], f"perturbations/{effect.name}-verdicts.csv")
+                    return scan
 
     def __len__(self) -> int:
         return len(self.effects)
@@ -154,6 +160,18 @@ def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[s
         with saved_perturbation({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, network) as passed:
             command.follow("perturb", directory, *command.options(passed, joined=True))
             return _read(directory, name, options.get("save_in"))
+
+
+def _main_files(directory: Path, name: str) -> Set[Path]:
+    """The lists of a scan, which are missing while it is replaced, and the perturbations in them."""
+    files = set()
+    for _, network in scan_request.networks(directory):
+        listed = network / "perturbations" / f"{name}-scan.txt"
+        if listed.parent.is_dir():
+            files.add(listed)
+            with suppress(FileNotFoundError):
+                files.update(listed.with_name(f"{each}.h5") for each in listed.read_text(encoding="utf-8").splitlines())
+    return files
 
 
 def _read(directory: Path, name: str, saved_in: Any = None) -> Scan:

@@ -21,7 +21,7 @@ from test_embedding import RATES, small
 from test_recordings import TABLE, session
 
 import entrain_client as entrain
-from entrain_client import command, kept_file
+from entrain_client import command, kept_file, recordings, results as results_module
 
 TINY: Dict[str, Any] = dict(
     seed=1, Ncells=32, L=3, K=4, sig=0.3, X_bale=1.2, X_bali=1.2, dt=0.5, refrac=0.5, stim_on=10, stim_off=20, u0_skip_time=10,
@@ -226,6 +226,48 @@ class EveryCallTest(InFolder):
             shutil.rmtree(entry) if entry.is_dir() else entry.unlink()
         shutil.copytree(".before", ".", dirs_exist_ok=True)
         return call()
+
+
+class StoredResultsTest(InFolder):
+    """Another call begins when a stored result has been read in part. The reading goes on once that call waits or has ended."""
+
+    def assert_one_result(self, read: Callable[[], object], replace: Callable[[], object], module: object, step: str) -> None:
+        before, original, stopped = content(read()), getattr(module, step), threading.Event()
+        rivals: List[Any] = []
+
+        def halfway(*arguments: Any, **options: Any) -> Any:
+            if not rivals and threading.current_thread() is threading.main_thread():
+                rivals.append(threads.submit(replace))
+                rivals[0].add_done_callback(lambda _: stopped.set())
+                stopped.wait()
+            return original(*arguments, **options)
+
+        with mock.patch("sys.stderr") as stderr, mock.patch.object(module, step, halfway), ThreadPoolExecutor(1) as threads:
+            stderr.write.side_effect = lambda text: stopped.set() if "waiting" in text else None
+            meanwhile = content(read())
+        rivals[0].result()
+        np.testing.assert_equal(meanwhile, before)
+        self.assertRaises(AssertionError, np.testing.assert_equal, content(read()), before)
+
+    def test_should_open_the_files_of_one_test(self) -> None:
+        plain().test(2, record=[0])
+        self.assert_one_result(lambda: tested(plain().results()), lambda: plain().test(3, record=[1]), results_module, "KeptFile")
+
+    def test_should_open_the_files_of_one_perturbation(self) -> None:
+        def perturb(trials: int) -> entrain.PerturbationResults:
+            return plain().perturb(trials, silence=[0], spikes="all", record=[1])
+
+        name = perturb(2).name
+        self.assert_one_result(lambda: with_files(plain().perturbation(name)), lambda: perturb(3), results_module, "KeptFile")
+
+    def test_should_open_the_files_of_one_scan(self) -> None:
+        plain().scan(2, silence=[[2], [3]])
+        self.assert_one_result(lambda: entrain.Scan.open("plain"), lambda: plain().perturb(3, silence=[3]), results_module, "KeptFile")
+
+    def test_should_open_the_tables_of_one_comparison(self) -> None:
+        entrain.fit("fitted", convert("session.h5"), **FIT)
+        Path("fitted/comparison.csv").unlink()  # a repeated fit gives the same numbers, but has this table again
+        self.assert_one_result(lambda: fitted().comparison, lambda: entrain.fit("fitted"), recordings, "read_table")
 
 
 def unseeded(network: entrain.Experiment) -> entrain.Spikes:

@@ -4,8 +4,11 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.JobConsole;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
+import io.entrain.job.PerturbJob;
 import io.entrain.training.TrainingListener;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -25,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sun.misc.Signal;
@@ -39,6 +43,7 @@ import sun.misc.Signal;
  *
  * <p>Between the requests {@code hold} and {@code release}, the results of all commands stay {@linkplain HeldResults held}, so that the
  * caller can read their files. {@code hold} can be repeated, and also takes files and directories that the caller is going to write.
+ * {@code read} does the same, but takes the main files of stored results, and holds all their files.
  *
  * <p>While nothing is held, the process ends whenever a new one would serve better. If that is in place of {@code begin}, the command has
  * not run. If it is in place of {@code end}, the exit code of the process is that of the command.
@@ -110,7 +115,8 @@ final class CommandServer {
       System.setErr(err);
       try {
         return switch (args[0]) {
-          case "hold" -> hold(List.of(args).subList(1, args.length), err);
+          case "hold" -> hold(args, HeldResults.Name::of, err);
+          case "read" -> hold(args, CommandServer::resultWith, err);
           case "release" -> release();
           default -> held == null
               ? Main.run(args, System.getenv(), out, err)
@@ -123,15 +129,25 @@ final class CommandServer {
     }
   }
 
-  private int hold(List<String> paths, PrintStream err) {
+  private int hold(String[] args, Function<Path, HeldResults.Name> naming, PrintStream err) {
     held = Objects.requireNonNullElseGet(held, HeldResults::new);
     try {
-      List<HeldResults.Name> names = paths.stream().map(Path::of).map(HeldResults.Name::of).toList();
+      List<HeldResults.Name> names = Stream.of(args).skip(1).map(Path::of).map(naming).toList();
       held.hold(names, reason -> err.println("entrain: " + TrainingListener.WAITING + reason), () -> false);
     } catch (InvalidPathException _) {
       // The command that gets this path says what is wrong with it.
     }
     return ExitCode.OK;
+  }
+
+  /** The result with this main file: a test and what follows from it, a perturbation, or the list of a scan. */
+  private static HeldResults.Name resultWith(Path file) {
+    Path folder = Directories.of(file);
+    String name = String.valueOf(file.getFileName());
+    if (name.equals(TestResultsFile.NAME)) {
+      return HeldResults.Name.resultsIn(folder);
+    }
+    return name.endsWith(".h5") ? PerturbJob.heldName(Directories.of(folder), name.replaceFirst("\\.h5$", "")) : HeldResults.Name.of(file);
   }
 
   private int release() {

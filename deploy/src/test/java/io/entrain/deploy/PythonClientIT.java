@@ -101,7 +101,8 @@ class PythonClientIT {
   @Tag("slow")
   void shouldKeepTheResultOfACallFromLaterCalls() throws IOException, InterruptedException {
     Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
-    assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "OwnResultsTest")).endsWith("OK\n");
+    assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "OwnResultsTest", "StoredResultsTest"))
+        .endsWith("OK\n");
   }
 
   @Test

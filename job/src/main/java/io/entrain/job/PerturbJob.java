@@ -156,7 +156,7 @@ public final class PerturbJob {
   }
 
   /** What a call holds to have the files of a perturbation to itself. */
-  static Name heldName(Path folder, String perturbation) {
+  public static Name heldName(Path folder, String perturbation) {
     return Name.of(folder.resolve(PerturbationResultsFile.FOLDER).resolve(PerturbationNames.stem(perturbation)));
   }
 
