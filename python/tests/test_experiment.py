@@ -124,7 +124,11 @@ class PerturbedSpikesTest(StoredFits):
         spikes = opened.spikes(hidden=True)
         np.testing.assert_array_equal(spikes.counts(), effect.spikes(hidden=True).counts())
         self.assertEqual(np.count_nonzero(spikes.units.area == "A"), 4 + 32)
-        self.assertRaisesRegex(entrain.EntrainError, "other trials or weights", network.perturb(2, **SILENCING).spikes)
+        file = network.directory / "perturbations" / effect.name / "spikes.h5"
+        saved = file.read_bytes()
+        self.assertRaisesRegex(entrain.EntrainError, "no such file", network.perturb(2, **SILENCING).spikes)
+        file.write_bytes(saved)  # earlier releases left it there
+        self.assertRaisesRegex(entrain.EntrainError, "other trials or weights", network.perturbation(effect.name).spikes)
         self.assertRaisesRegex(entrain.EntrainError, "'typo': must be one of .*" + earlier, network.perturbation, "typo")
         network.train(1).wait()
         self.assertRaisesRegex(entrain.EntrainError, "stale", network.perturbation, effect.name)
