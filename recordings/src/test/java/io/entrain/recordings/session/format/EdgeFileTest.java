@@ -38,7 +38,7 @@ class EdgeFileTest {
   @ValueSource(
       strings = {
         "from,to,weight\n7,3,0.5\n2,1,-1.5\n", "weight;pre;post\n0,5;7;3\n-1,5;2;1\n",
-        "Source\tTarget\tarea\tWeight\n7\t3\tV1\t0.5\n\n2\t1\tV1\t-1.5"
+        "Source\tTarget\tnote\tWeight\n7\t3\tV1\t0.5\n\n2\t1\tV1\t-1.5"
       })
   void shouldReadTables(String text) throws IOException {
     assertListed(read(text));
