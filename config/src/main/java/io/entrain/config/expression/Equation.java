@@ -2,6 +2,8 @@ package io.entrain.config.expression;
 
 import io.entrain.config.Formula;
 import io.entrain.config.Operation;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A line of a cell model: {@code dx/dt = ...}, {@code x = ...}, or {@code x += ...} and the same with {@code -}, {@code *} and {@code /}.
@@ -11,10 +13,18 @@ import io.entrain.config.Operation;
  */
 public record Equation(String name, boolean derivative, Term value) {
   private static final String FORMS = "a line must be dx/dt = ..., x = ... or x += ...";
+  private static final Pattern SUFFIX_OF_BRIAN = Pattern.compile(":|\\(\\s*unless\\s+refractory\\s*\\)");
 
   /** Parses a line. The caller checks the left side, and that the right side has its dimension. */
   public static Equation parse(String text, Expression.Scope scope) throws ValueException {
     ExpressionScanner scanner = new ExpressionScanner(text);
+    Matcher suffix = SUFFIX_OF_BRIAN.matcher(text);
+    if (suffix.find()) {
+      throw scanner.error(
+          "leave out the unit and the flags of Brian2; variables and their units are in state, and parameters in parameters. In the "
+              + "refractory period, v is held, and another variable if its change is multiplied by not_refractory",
+          suffix.start());
+    }
     Expression expression = new Expression(scanner, scope, Units.OF_CELLS);
     int begin = scanner.position();
     String name = scanner.word();

@@ -167,8 +167,10 @@ public final class Expression {
     if (units.standsAlone(name)) {
       return units.of("1", name);
     }
-    String fault = units == Units.OF_CELLS ? "' is not defined" : "' is neither a parameter nor a unit";
-    throw scanner.error("'" + name + fault + scope.hint(name), position);
+    if (units != Units.OF_CELLS) {
+      throw scanner.error("'" + name + "' is neither a parameter nor a unit" + scope.hint(name), position);
+    }
+    throw scanner.error("'" + name + "' is not defined" + BrianNames.advice(name).orElseGet(() -> scope.hint(name)), position);
   }
 
   private Term call(String name, int position) throws ValueException {

@@ -138,6 +138,12 @@ class EquationReaderTest {
         "dw/dt | dw/dx | step = dw/dx = | at character 4: a line must be dx/dt = ..., x = ... or x += ... | 9",
         "/tau_w | /tau_w; dw/dt = w/ms | step = dw/dt = w/ms | a variable can have one derivative, and only in the step | 9",
         "/tau_w | /tau_w**2 | step = dw/dt = | at character 31: powers are written with ^ | 9",
+        "/tau_w | /tau_w : amp | step = dw/dt = | at character 32: leave out the unit and the flags of Brian2 | 9",
+        "I)/C | I)/C (unless refractory) | step = dv/dt = | leave out the unit and the flags of Brian2 | 8",
+        "(v - EL) | (v - 0.07*volt) | step = dw/dt = | 'volt' is not defined; write this unit as (1 V) | 9",
+        "-70 mV | \"-70*mvolt\" | parameters.EL = | 'mvolt' is not defined; write this unit as (1 mV) | 3",
+        "- w + I | - w + I + xi | step = dv/dt = | 'xi' is not defined; equations have no noise | 8",
+        "/tau_w | /t | step = dw/dt = | add the state variable t = 0 ms, and the line dt/dt = 1 | 9",
         "- w + I | - w | step = [ | must change the potential v, and use the input current I | 7",
         "v = EL; | V = EL; | reset = V = EL | 'V' is no state variable, and no later line uses it, did you mean v? | 12",
         "v = EL; | VT = EL; | reset = VT = EL | 'VT' is no state variable, so it cannot change | 12",
@@ -163,6 +169,12 @@ class EquationReaderTest {
     assertThatThrownBy(() -> directory.load(changed(from, to))).isInstanceOf(ConfigException.class)
         .hasMessageStartingWith("cell_model." + setting).hasMessageContaining(rule).hasMessageEndingWith("(entrain.conf:" + line + ")")
         .hasMessageNotContaining("\n");
+  }
+
+  @Test
+  void shouldAcceptWhatItAdvisesForNamesOfBrian() {
+    String advised = changed("w = 0 pA", "w = 0 pA, t = 0 ms").replace("/tau_w\"", "/(tau_w + t); dt/dt = 1\"");
+    assertThat(cell(advised.replace("(v - EL)", "(v - 0.07*(1 V))")).equations().states()).hasSize(3);
   }
 
   @Test
