@@ -144,12 +144,20 @@ final class Evaluator implements Expression.Scope {
     if (!values.containsKey(key) && !invalid.contains(key)) {
       try {
         ParameterKind kind = ParameterCatalog.require(key).kind();
-        values.put(key, evaluateFor(key, () -> inUnitsOf(kind, provenance.value(key))));
+        Term value = evaluateFor(key, () -> inUnitsOf(kind, provenance.value(key)));
+        values.put(key, key.equals("refrac") && provenance.isDefault(key) && !evaluating.contains("dt") ? inWholeSteps(value) : value);
       } catch (ValueException e) {
         report(key, e);
       }
     }
     return values.get(key);
+  }
+
+  /** Rounds a time up. One that fits the time step keeps its bits, on which the digest depends, and which an expression would change. */
+  private Term inWholeSteps(Term time) {
+    double dt = number("dt");
+    double steps = Math.ceil(time.value() / dt - 1e-6);
+    return dt > 0 && steps - time.value() / dt > 1e-6 ? Term.constant(steps * dt, time.dimension()) : time;
   }
 
   private Term inUnitsOf(ParameterKind kind, ConfigValue value) throws ValueException {

@@ -177,6 +177,12 @@ class EquationReaderTest {
     assertThat(cell(advised.replace("(v - EL)", "(v - 0.07*(1 V))")).equations().states()).hasSize(3);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.01, 0.1", "0.04, 0.12", "0.1, 0.1", "0.5, 0.5"})
+  void shouldRoundTheDefaultRefractoryPeriodUpToWholeSteps(double dtMs, double refracMs) {
+    assertThat(cell(ADEX + "dt = " + dtMs + " ms").refracMs()).isEqualTo(refracMs);
+  }
+
   @Test
   void shouldNeedAScaleIfThePotentialHasAUnit() {
     assertThatThrownBy(() -> directory.load(changed("scale {", "# scale {"))).hasMessageContaining("v has a unit, so it needs scale {");
