@@ -2,6 +2,7 @@ package io.entrain.perturbation;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.UnusedColumns;
 import io.entrain.config.ConfigException;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.recordings.RecordedTrials;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * {@code shift}, {@code strength} or {@code mix}; {@code from} and {@code to}; {@code name} is optional. Cells that do not apply are empty.
  */
 public final class PerturbationFile {
+  private static final List<String> COLUMNS = Stream.concat(Change.KINDS.stream(), Stream.of("from", "to", "name")).toList();
+
   private PerturbationFile() {}
 
   /**
@@ -28,6 +31,7 @@ public final class PerturbationFile {
    */
   public static List<PerturbationChoice> read(Path file, Optional<RecordedTrials> trials, UnaryOperator<Change> complete) {
     AttributeTable table = AttributeCsv.read(file);
+    UnusedColumns.refuse(file, table, COLUMNS);
     // A time may have a decimal comma, but 9,10 are two neurons.
     AttributeTable changes = AttributeCsv.readTexts(file);
     List<PerturbationChoice> choices = new ArrayList<>();
@@ -51,20 +55,6 @@ public final class PerturbationFile {
     return choice.isNamedByUser() ? choice.name() : choice.fileName() + " " + PerturbationNames.identity(choice);
   }
 
-  /** Without its column, a time is that of the whole trial. So another column, such as {@code start}, may have been meant. */
-  private static void requireKnownTimes(AttributeTable table) {
-    if (table.has("from") && table.has("to")) {
-      return;
-    }
-    for (String column : table.without("_").columns()) {
-      if (Stream.concat(Change.KINDS.stream(), Stream.of("name", "from", "to")).noneMatch(column::equalsIgnoreCase)) {
-        throw new ConfigException(
-            "the column %s is not read; call the columns of times from and to, or add these with empty cells for the whole trial"
-                .formatted(column));
-      }
-    }
-  }
-
   private static PerturbationChoice choice(
       AttributeTable table, AttributeTable changes, int row, Optional<RecordedTrials> trials, UnaryOperator<Change> complete) {
     List<String> given = Change.KINDS.stream().filter(column -> !table.textOr(column, row, "").isEmpty()).toList();
@@ -72,9 +62,6 @@ public final class PerturbationFile {
       throw new ConfigException("must have a value in exactly one of the columns " + String.join(", ", Change.KINDS));
     }
     Change change = complete.apply(Change.parse(given.getFirst(), changes.text(given.getFirst(), row)));
-    if (change instanceof Change.Silence || change instanceof Change.Drive) {
-      requireKnownTimes(table);
-    }
     String from = table.textOr("from", row, "");
     String to = table.textOr("to", row, "");
     return PerturbationChoice.of(

@@ -125,7 +125,7 @@ class PerturbationChoiceTest {
   }
 
   @Test
-  void shouldAcceptOtherColumnsOnlyIfTheyCannotBeTheTimes() throws IOException {
+  void shouldAcceptOtherColumnsOnlyIfTheyAreRemarksOrAnIndex() throws IOException {
     Path misnamed = Files.writeString(folder.resolve("misnamed.csv"), "silence,start,to\n50%,100ms,200ms\n");
     assertThatThrownBy(() -> PerturbationFile.read(misnamed, TRIALS, identity()))
         .hasMessageContaining("the column start is not read");
@@ -133,6 +133,13 @@ class PerturbationChoiceTest {
       assertThat(PerturbationFile.read(Files.writeString(folder.resolve("whole.csv"), text), TRIALS, identity()))
           .containsExactly(new PerturbationChoice("", new Change.Silence("50%"), null, null));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"silence,from,to,efficacy|50%,0,100ms,0.3|efficacy", "cut,condition|from.neuron < 3,left|condition"})
+  void shouldRefuseAColumnThatCouldChangeThePerturbation(String header, String row, String column) throws IOException {
+    Path file = Files.writeString(folder.resolve("more.csv"), header + "\n" + row);
+    assertThatThrownBy(() -> PerturbationFile.read(file, TRIALS, identity())).hasMessageContaining("the column " + column + " is not read");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.entrain.recordings.conversion;
 
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.UnusedColumns;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.Dose;
@@ -15,6 +16,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a table of stimulations. The columns {@code direction} and {@code intensity} are optional, and an empty cell means unknown. */
 final class StimulationTable {
@@ -44,6 +46,7 @@ final class StimulationTable {
         throw new ConfigException(file + ": must have the columns " + String.join(", ", COLUMNS) + "; there is no " + column);
       }
     }
+    UnusedColumns.refuse(file, table, Stream.concat(COLUMNS.stream(), Stream.of("direction", "intensity")).toList());
     if (table.rows() == 0) {
       throw new ConfigException(file + ": must have a row for each stimulation, but has none");
     }
@@ -95,7 +98,7 @@ final class StimulationTable {
 
   private ConfigException invalid(String column, String rule) {
     return refusal(
-        "%s %s: %s; correct it, or rename the column if it means something else"
+        "%s %s: %s; correct it, or rename the column to note_%1$s if it means something else"
             .formatted(column, SafeText.printableWords(table.text(column, row)), rule));
   }
 

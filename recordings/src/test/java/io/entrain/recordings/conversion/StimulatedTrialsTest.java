@@ -134,6 +134,13 @@ class StimulatedTrialsTest {
     assertThatThrownBy(() -> StimulatedTrials.read(file)).isInstanceOf(ConfigException.class).hasMessageContaining(reason);
   }
 
+  @Test
+  void shouldRefuseOtherColumnsUnlessTheyAreRemarksOrEmpty() throws IOException {
+    assertThatThrownBy(() -> doses("power_mW", "1", "2")).hasMessageContainingAll("the column power_mW is not read", "note_power_mW");
+    assertThat(doses("note_power_mW", "1", "2")).containsOnly(Dose.UNKNOWN);
+    assertThat(doses("power_mW", "", "")).containsOnly(Dose.UNKNOWN);
+  }
+
   /** Reads a table with two rows, and one further column. */
   private List<Dose> doses(String column, String first, String second) throws IOException {
     String text = "name;trials;units;from;to;%s\na;x;y;1;2;%s\nb;x;y;1;2;%s\n".formatted(column, first, second);
