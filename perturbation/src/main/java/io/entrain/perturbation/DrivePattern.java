@@ -1,5 +1,7 @@
 package io.entrain.perturbation;
 
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.files.Sha256;
 import io.entrain.recordings.CurrentTable;
@@ -52,8 +54,9 @@ public record DrivePattern(String checksum, @Nullable CurrentTable table) {
    * the network, with or without the hidden ones.
    *
    * @param chosen the driven neurons, in the order in which the user has named them
+   * @param known what is known of the neurons, which the names of the columns must not contradict
    */
-  int[] columns(int[] chosen, RecordedUnits units) {
+  int[] columns(int[] chosen, RecordedUnits units, AttributeTable known) {
     int count = factors().columns();
     int[] columns = new int[units.allNeurons()];
     if (count > 1 && count == chosen.length) {
@@ -68,6 +71,7 @@ public record DrivePattern(String checksum, @Nullable CurrentTable table) {
               .formatted(chosen.length, chosen.length == units.count() ? "" : ", or for each of the " + units.count() + " of the network"));
       Arrays.setAll(columns, neuron -> neuron < count ? neuron : -1);
     }
+    factors().requireOrder(count == 1 || count == chosen.length ? chosen : Indices.all(count), known);
     return columns;
   }
 

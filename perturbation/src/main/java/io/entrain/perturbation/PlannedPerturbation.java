@@ -83,7 +83,7 @@ record PlannedPerturbation(
     DrivePattern pattern = pattern(choice);
     int[] columns = new int[0];
     if (pattern != null) {
-      columns = pattern.columns(choosable.inOrder(option, condition), units);
+      columns = pattern.columns(choosable.inOrder(option, condition), units, attributes);
       neurons = pattern.driven(neurons, columns);
     }
     if (controls) {

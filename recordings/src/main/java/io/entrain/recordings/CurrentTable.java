@@ -1,5 +1,7 @@
 package io.entrain.recordings;
 
+import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.TableFiles;
 import io.entrain.attributes.TableReader;
 import io.entrain.attributes.TableReader.Row;
@@ -16,6 +18,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,13 +29,21 @@ import java.util.regex.Pattern;
  *
  * @param what the file and the shape of its array, for messages
  * @param values [condition][row][column]; not copied
+ * @param names of the columns; none if the file has an array
  */
-public record CurrentTable(String what, double[][][] values) {
+public record CurrentTable(String what, double[][][] values, List<String> names) {
   /** They are kept in memory, and sent to each node that simulates. */
   public static final int MAX_VALUES = 50_000_000;
 
   /** The name of a column that numbers the rows, or that ends with an electrical unit. */
   private static final Pattern NO_CURRENT = Pattern.compile("|(?i:index|unnamed.*)|.*[ _(\\[][pnu\u00B5m][AV][)\\]]?");
+
+  private static final Pattern NUMBERED = Pattern.compile("(\\D*)(\\d{1,9})");
+
+  /** Currents whose columns have no names. */
+  public CurrentTable(String what, double[][][] values) {
+    this(what, values, List.of());
+  }
 
   /**
    * Reads a table with a row for each time, or the only array of a file, whose axes are (neurons), (time, neurons) or (conditions, time,
@@ -66,7 +79,7 @@ public record CurrentTable(String what, double[][][] values) {
         throw new DataFileException(path, "has only a header", "must have a row of currents");
       }
       String shape = Shapes.describe(new long[] {rows.size(), columns});
-      return new CurrentTable(path + ": has the shape " + shape, new double[][][] {rows.toArray(double[][]::new)});
+      return new CurrentTable(path + ": has the shape " + shape, new double[][][] {rows.toArray(double[][]::new)}, table.header());
     }
   }
 
@@ -123,6 +136,42 @@ public record CurrentTable(String what, double[][][] values) {
 
   public int columns() {
     return values[0][0].length;
+  }
+
+  /**
+   * Refuses names of columns that contradict their positions: ids of other neurons, or numbers in another order, such as n1, n10, n2.
+   *
+   * @param neurons those that get the columns in turn, from 0; all of them get a single column
+   * @param known what is known of the neurons of the network
+   * @throws ConfigException with the first such column
+   */
+  public void requireOrder(int[] neurons, AttributeTable known) {
+    Set<String> ids = Set.copyOf(known.texts("id"));
+    for (int i = 0; !names.isEmpty() && i < (columns() == 1 ? neurons.length : Math.min(columns(), neurons.length)); i++) {
+      String name = names.get(columns() == 1 ? 0 : i);
+      if (ids.contains(name) && !name.equals(known.id(neurons[i]))) {
+        throw new ConfigException(
+            "%s: the column %s would go to the neuron with the id %s: must have a column for each neuron that it is for, in their order: %s"
+                .formatted(what, SafeText.printable(name), SafeText.printable(known.id(neurons[i])), listed(neurons, known)));
+      }
+    }
+    List<MatchResult> numbered =
+        names.stream().map(NUMBERED::matcher).filter(Matcher::matches).map(Matcher::toMatchResult).toList();
+    if (numbered.size() < columns() || ids.containsAll(names) || numbered.stream().map(name -> name.group(1)).distinct().count() > 1) {
+      return;
+    }
+    int[] numbers = numbered.stream().mapToInt(name -> Integer.parseInt(name.group(2))).toArray();
+    int[] descents = Indices.where(Math.min(numbers.length, neurons.length), i -> i > 0 && numbers[i] < numbers[i - 1]);
+    for (int i : descents) {
+      require(
+          neurons[i] < neurons[i - 1],
+          "the column %s follows %s, but columns go to the neurons by their position; sort them as the neurons are, or rename them"
+              .formatted(SafeText.printable(names.get(i)), SafeText.printable(names.get(i - 1))));
+    }
+  }
+
+  private static String listed(int[] neurons, AttributeTable known) {
+    return SafeText.list(Indices.view(neurons.length, i -> known.id(neurons[i])), 5, SafeText::printable);
   }
 
   /**

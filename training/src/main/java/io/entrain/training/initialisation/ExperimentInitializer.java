@@ -1,6 +1,7 @@
 package io.entrain.training.initialisation;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
 import io.entrain.cell.CellCheck;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.cell.WhiteNoise;
@@ -103,6 +104,9 @@ public final class ExperimentInitializer {
     WiringChoice wiring = new WiringChoice(
         config, generator, options.wiring(), neurons,
         options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
+    if (options.stimulus() != null) {
+      options.stimulus().requireOrder(Indices.all(neurons.rows()), neurons);
+    }
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
     List<Stimulation> stimulations = plan.stimulations().stream().map(each -> HiddenNeurons.include(each, config, neurons)).toList();
     return directory.files().replace(files -> {
