@@ -2,7 +2,7 @@ package io.entrain;
 
 import io.entrain.config.ConfigException;
 import io.entrain.network.EdgeList;
-import io.entrain.recordings.session.format.EdgeFile;
+import io.entrain.recordings.synapse.EdgeFile;
 import io.entrain.request.InitSources;
 import io.entrain.request.NeuronList;
 import io.entrain.request.OptionGroup;

@@ -6,6 +6,9 @@ import io.entrain.config.PopulationConfig;
 
 /** The synapses of an {@link EdgeList}, with a row for each neuron. */
 public final class ListedWiring {
+  /** As for the parameters, so that currents and their squares stay finite in single precision. */
+  private static final double MAX_WEIGHT_MS = 1e6;
+
   private final EdgeList edges;
   private final int[] partners;
   private final double[] defaults;
@@ -85,9 +88,12 @@ public final class ListedWiring {
     boolean withInputs = shape.columns() == neurons + feedForward && list.weights() != null;
     if (shape.rows() != neurons || shape.columns() != neurons && !withInputs) {
       throw new ConfigException(
-          "%s: is a matrix of %d x %d: must be %d x %d (Ncells), with a row for each postsynaptic neuron%s".formatted(
-              list.file(), shape.rows(), shape.columns(), neurons, neurons,
-              feedForward == 0 ? "" : "; " + feedForward + " more columns may have the weights from the feed-forward neurons"));
+          "%s: is a matrix of %s: must be %d x %d (Ncells), with a %s for each postsynaptic neuron%s".formatted(
+              list.file(), shape.inOrder(shape.rows(), " x ", shape.columns()), neurons, neurons, shape.transposed() ? "column" : "row",
+              feedForward == 0
+                  ? ""
+                  : "; %d more %s may have the weights from the feed-forward neurons"
+                      .formatted(feedForward, shape.transposed() ? "rows" : "columns")));
     }
     return shape.columns();
   }
@@ -105,6 +111,8 @@ public final class ListedWiring {
       }
       if (list.weights() != null && !Double.isFinite(list.weights()[edge])) {
         throw list.refused(edge, "has the weight " + list.weights()[edge], "must be a finite number");
+      } else if (list.weights() != null && Math.abs(list.weights()[edge]) > MAX_WEIGHT_MS) {
+        throw list.refused(edge, "has the weight " + list.weights()[edge], "must be between -1000000 and 1000000 ms");
       }
     }
   }

@@ -71,6 +71,7 @@ class ListedWiringTest {
         "2 | 2 | 1 | line 3 connects neuron 3 with itself: must connect two neurons",
         "0 | 1 | 1 | line 3 connects neuron 1 to neuron 2 again: is the synapse of line 2; add up their weights",
         "0 | 2 | NaN | line 3 has the weight NaN: must be a finite number",
+        "0 | 2 | 1e39 | line 3 has the weight 1.0E39: must be between -1000000 and 1000000 ms",
         "0 | 2 | -1 | line 3 has the weight -1.0 from excitatory neuron 1: "
             + "must be from 0.0 to 2.0 ms (plastic_wiring.sign, weight_bound)",
       })

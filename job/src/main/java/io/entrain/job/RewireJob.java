@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.analysis.LearnedReader;
 import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.BaseParameters;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.files.AtomicFile;
@@ -10,7 +11,8 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.RetryingFiles;
 import io.entrain.files.RunLock;
 import io.entrain.network.EdgeList;
-import io.entrain.recordings.session.format.EdgeFile;
+import io.entrain.recordings.synapse.EdgeFile;
+import io.entrain.recordings.synapse.SynapseSource;
 import io.entrain.request.RewireRequest;
 import io.entrain.result.Words;
 import io.entrain.result.provenance.Provenance;
@@ -20,10 +22,12 @@ import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.Rewiring;
+import io.entrain.training.metrics.RecordedUnits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Makes a data directory whose network begins with the changed weights of another one. It appears complete or not at all, and the same
@@ -46,8 +50,13 @@ public final class RewireJob {
     }
     Checkpoints.requireUsable(request.original, RestorePoint.ofOption(request.restore));
     ExperimentDirectory original = ExperimentDirectory.open(request.original);
-    EdgeList plastic = request.wiring == null ? null : EdgeFile.read(request.wiring);
-    EdgeList fixed = request.staticWiring == null ? null : EdgeFile.read(request.staticWiring);
+    ExperimentConfig config = original.loaded().experiment();
+    Function<SynapseSource, EdgeList> read = source -> EdgeFile.read(source).in(
+        NeuronAttributes.read(original.path(), RecordedUnits.of(config).allNeurons()), config.population().feedForward(),
+        config.time().synapticDelayMs(), reporter::warn);
+    EdgeList plastic = SynapseSource.of("wiring", request.wiring, request.wiringColumns, request.wiringAxes).map(read).orElse(null);
+    EdgeList fixed = SynapseSource.of("static_wiring", request.staticWiring, request.staticWiringColumns, request.staticWiringAxes)
+        .map(read).orElse(null);
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(original));
     LearnedReader.Restored learned = new LearnedReader(original, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(original, RestorePoint.ofOption(request.restore)));

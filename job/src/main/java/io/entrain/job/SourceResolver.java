@@ -20,7 +20,8 @@ import io.entrain.recordings.TargetSource.Activity;
 import io.entrain.recordings.TargetSource.Rows;
 import io.entrain.recordings.TargetSource.Sigma;
 import io.entrain.recordings.TargetSource.TimeAxis;
-import io.entrain.recordings.session.format.EdgeFile;
+import io.entrain.recordings.synapse.EdgeFile;
+import io.entrain.recordings.synapse.SynapseSource;
 import io.entrain.request.InitSources;
 import io.entrain.request.OptionGroup;
 import io.entrain.result.provenance.Provenance;
@@ -59,7 +60,9 @@ public final class SourceResolver {
         (long) Objects.requireNonNullElse(sources.stimulusLimit, InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
         new NeuronChoice(Optional.ofNullable(sources.trainOnly), Optional.ofNullable(sources.holdOutNeurons), sources.embed),
         new WiringOptions(
-            Optional.ofNullable(sources.wiring).map(EdgeFile::read), Optional.ofNullable(sources.staticWiring).map(EdgeFile::read),
+            SynapseSource.of("wiring", sources.wiring, sources.wiringColumns, sources.wiringAxes).map(EdgeFile::read),
+            SynapseSource.of("static_wiring", sources.staticWiring, sources.staticWiringColumns, sources.staticWiringAxes)
+                .map(EdgeFile::read),
             Optional.ofNullable(sources.excitatory), Optional.ofNullable(sources.connect)),
         GivenSettings.NONE);
     return sources.stimulus == null ? options : options.with(CurrentTable.read(sources.stimulus));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static picocli.CommandLine.populateCommand;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.hdf5.FileHeader;
@@ -18,6 +19,7 @@ import io.entrain.training.SmallExperiment;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
+import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.Rewiring;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,6 +88,17 @@ class RewireJobTest {
     Object constants = read(directory).model().constants();
     Directories.remove(directory);
     assertThat((Object) read(changed).model().constants()).usingRecursiveComparison().isEqualTo(constants);
+  }
+
+  @Test
+  void shouldTakeTheIdsOfNeuronsWhenItMakesAndChangesANetwork() throws IOException {
+    Path original = original("");
+    NeuronAttributes.write(original, AttributeTable.ofRows(100).withTexts("id", neuron -> "u" + (100 - neuron)));
+    Path file = Files.writeString(folder.resolve("named.csv"), "a,b,g,area\nu98,u92,0.25,V1\n");
+    InitJob.run(
+        populateCommand(new InitRequest(), original.toString(), "--wiring=" + file, "--wiring-columns=from=a,to=b,weight=g"), CONTEXT);
+    assertThat(weight(read(original).model().plasticSynapses(), 8, 2)).isEqualTo(0.25);
+    assertThat(weight(read(rewire(original, "--wiring", "u98,u92,0.5\n")).model().plasticSynapses(), 8, 2)).isEqualTo(0.5);
   }
 
   @Test

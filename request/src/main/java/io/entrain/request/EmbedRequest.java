@@ -73,6 +73,12 @@ public final class EmbedRequest extends Submittable {
       description = "Static synapses, as for 'entrain init', in place of those that are drawn. They give the size of the network.")
   public @Nullable Path staticWiring;
 
+  @Option(names = "--static-wiring-columns", paramLabel = "NAMES", description = InitSources.STATIC_COLUMNS_HELP)
+  public List<String> staticWiringColumns = List.of();
+
+  @Option(names = "--static-wiring-axes", paramLabel = "AXES", description = InitSources.STATIC_AXES_HELP)
+  public @Nullable String staticWiringAxes;
+
   @Option(names = "--connect", paramLabel = "EXPR", description = "Draw only these plastic synapses, as for 'entrain init'.")
   public @Nullable String connect;
 
@@ -93,6 +99,8 @@ public final class EmbedRequest extends Submittable {
     sources.rates = rates;
     sources.fold = fold == null || fold == 0 ? null : fold;
     sources.staticWiring = staticWiring;
+    sources.staticWiringColumns = staticWiringColumns;
+    sources.staticWiringAxes = staticWiringAxes;
     sources.connect = connect;
     sources.dataset = dataset;
     sources.timeAxis = timeAxis;

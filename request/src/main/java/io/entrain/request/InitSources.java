@@ -28,6 +28,11 @@ public final class InitSources extends OptionGroup {
   static final String DATASET_HELP = "Dataset in the target files (default: the only one).";
   static final String TIME_AXIS_HELP = "Time axis of the datasets: first or last (default: found from the sizes).";
   static final String ROWS_HELP = "Use only rows A to B of the files, counted from 0, B included.";
+  static final String COLUMNS_HELP = "The columns or arrays of --wiring that are read, such as from=i,to=j,weight=g (default: all; one "
+      + "without a known meaning is refused).";
+  static final String AXES_HELP = "The rows and columns of a matrix in --wiring, unless the file names them: post,pre or pre,post.";
+  static final String STATIC_COLUMNS_HELP = "The columns or arrays of --static-wiring that are read, such as from=i,to=j,weight=g.";
+  static final String STATIC_AXES_HELP = "The rows and columns of a matrix in --static-wiring: post,pre or pre,post.";
 
   private static final Pattern FOLD_DATASET = Pattern.compile("/?fold([1-9]\\d{0,8})/rates");
 
@@ -130,13 +135,25 @@ public final class InitSources extends OptionGroup {
       names = "--wiring",
       paramLabel = "FILE",
       description = {
-        "Plastic synapses, in place of those that are drawn: a table or arrays (.npz, HDF5) with the columns from, to and weight (ms, "
-            + "optional); neurons are numbered from 1."
+        "Plastic synapses, in place of those that are drawn: a matrix (NumPy, SciPy, MATLAB, HDF5, CSV), or a table or arrays with the "
+            + "columns from, to and weight (ms, optional). Neurons are numbers from 1, or ids."
       })
   public @Nullable Path wiring;
 
+  @Option(names = "--wiring-columns", paramLabel = "NAMES", description = COLUMNS_HELP)
+  public List<String> wiringColumns = List.of();
+
+  @Option(names = "--wiring-axes", paramLabel = "AXES", description = AXES_HELP)
+  public @Nullable String wiringAxes;
+
   @Option(names = "--static-wiring", paramLabel = "FILE", description = "Static synapses, likewise.")
   public @Nullable Path staticWiring;
+
+  @Option(names = "--static-wiring-columns", paramLabel = "NAMES", description = STATIC_COLUMNS_HELP)
+  public List<String> staticWiringColumns = List.of();
+
+  @Option(names = "--static-wiring-axes", paramLabel = "AXES", description = STATIC_AXES_HELP)
+  public @Nullable String staticWiringAxes;
 
   @Option(
       names = "--excitatory",

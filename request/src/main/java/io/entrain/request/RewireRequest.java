@@ -2,6 +2,7 @@ package io.entrain.request;
 
 import io.entrain.config.ConfigException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,8 +30,20 @@ public final class RewireRequest extends Request {
           + "feed-forward neurons keep theirs unless it lists one of them (default: the learned weights).")
   public @Nullable Path wiring;
 
+  @Option(names = "--wiring-columns", paramLabel = "NAMES", description = InitSources.COLUMNS_HELP)
+  public List<String> wiringColumns = List.of();
+
+  @Option(names = "--wiring-axes", paramLabel = "AXES", description = InitSources.AXES_HELP)
+  public @Nullable String wiringAxes;
+
   @Option(names = "--static-wiring", paramLabel = "FILE", description = "The static synapses, in such a file (default: the same ones).")
   public @Nullable Path staticWiring;
+
+  @Option(names = "--static-wiring-columns", paramLabel = "NAMES", description = InitSources.STATIC_COLUMNS_HELP)
+  public List<String> staticWiringColumns = List.of();
+
+  @Option(names = "--static-wiring-axes", paramLabel = "AXES", description = InitSources.STATIC_AXES_HELP)
+  public @Nullable String staticWiringAxes;
 
   @Option(
       names = {"-r", "--restore"},

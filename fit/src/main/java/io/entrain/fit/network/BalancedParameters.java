@@ -9,6 +9,7 @@ import io.entrain.fit.data.RateTable;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.network.EdgeList;
 import io.entrain.network.InitialActivity;
+import io.entrain.recordings.synapse.SynapseList;
 import io.entrain.training.initialisation.Embedding;
 import io.entrain.training.initialisation.StaticNetwork;
 import io.entrain.training.initialisation.SynchronyCheck;
@@ -66,7 +67,7 @@ public final class BalancedParameters {
       RatesToLearn recorded, BaseParameters own, WiringOptions wiring, ToIntFunction<ExperimentConfig> threads, ProgressListener progress) {
     BalancedParameters chosen = new BalancedParameters(own);
     RatesToLearn rates = recorded.undisturbed();
-    wiring.fixed().ifPresentOrElse(chosen::takeSize, () -> chosen.chooseSize(rates.neurons()));
+    wiring.fixed().map(SynapseList::numbered).ifPresentOrElse(chosen::takeSize, () -> chosen.chooseSize(rates.neurons()));
     chosen.values.put("recorded", String.valueOf(rates.neurons()));
     chosen.chooseTimes(rates);
     chosen.chooseInputs(rates);

@@ -9,6 +9,7 @@ import io.entrain.network.PermittedSynapses;
 import io.entrain.recordings.RecordedTables;
 import io.entrain.recordings.TableSize;
 import io.entrain.recordings.TargetSource;
+import io.entrain.recordings.synapse.SynapseList;
 import io.entrain.training.experiment.TargetPlan;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -88,7 +89,7 @@ public final class Embedding {
    */
   static ExperimentConfig withSigns(ExperimentConfig config, WiringOptions wiring) {
     PopulationConfig population = config.population();
-    Optional<BitSet> inhibitory = wiring.fixed().flatMap(Embedding::inhibitoryBySign)
+    Optional<BitSet> inhibitory = wiring.fixed().map(SynapseList::numbered).flatMap(Embedding::inhibitoryBySign)
         .filter(negative -> negative.length() <= population.neurons() && negative.nextSetBit(0) < population.excitatory());
     if (inhibitory.isEmpty()) {
       return config;

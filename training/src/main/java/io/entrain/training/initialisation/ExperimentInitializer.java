@@ -103,7 +103,7 @@ public final class ExperimentInitializer {
       List<String> notes, Consumer<ExperimentFiles> otherFiles) {
     WiringChoice wiring = new WiringChoice(
         config, generator, options.wiring(), neurons,
-        options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL);
+        options.neurons().embedded() ? Embedding.synapses(config.population(), plan::isTrained) : PermittedSynapses.ALL, notes::add);
     if (options.stimulus() != null) {
       options.stimulus().requireOrder(Indices.all(neurons.rows()), neurons);
     }

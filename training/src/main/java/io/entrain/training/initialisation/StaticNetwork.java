@@ -40,7 +40,7 @@ public final class StaticNetwork {
     int neurons = config.population().neurons();
     ExperimentGenerator generator = new ExperimentGenerator(signed, new NeuronRange(0, neurons), plugins, progress);
     WiringOptions fixed = new WiringOptions(Optional.empty(), wiring.fixed(), Optional.empty(), Optional.empty());
-    synapses = new WiringChoice(signed, generator, fixed, AttributeTable.ofRows(neurons), PermittedSynapses.ALL).staticSynapses();
+    synapses = new WiringChoice(signed, generator, fixed, AttributeTable.ofRows(neurons), PermittedSynapses.ALL, _ -> {}).staticSynapses();
   }
 
   /** Runs an initial pass. The parameters may differ from those of the synapses in the external input and the noise. */

@@ -5,15 +5,21 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 import io.entrain.config.PopulationConfig;
+import io.entrain.network.EdgeList;
 import io.entrain.network.InitialActivity;
 import io.entrain.network.ListedWiring;
 import io.entrain.network.PermittedSynapses;
 import io.entrain.network.SynapseTable;
+import io.entrain.recordings.synapse.SynapseList;
 import io.entrain.training.experiment.ConnectionRule;
 import io.entrain.training.experiment.ExperimentGenerator;
 import io.entrain.training.experiment.TargetPlan;
+import io.entrain.training.metrics.RecordedUnits;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +29,17 @@ final class WiringChoice {
   private final ExperimentGenerator generator;
   private final WiringOptions options;
   private final PermittedSynapses permitted;
+  private final Optional<EdgeList> plastic;
+  private final Optional<EdgeList> fixed;
 
-  /** {@code neurons}: what is known of them. {@code usual}: the synapses that are permitted unless the options name others. */
+  /**
+   * @param neurons what is known of them
+   * @param usual the synapses that are permitted unless the options name others
+   * @param notes receives what the user should know about the files of synapses
+   */
   WiringChoice(
-      ExperimentConfig config, ExperimentGenerator generator, WiringOptions options, AttributeTable neurons, PermittedSynapses usual) {
+      ExperimentConfig config, ExperimentGenerator generator, WiringOptions options, AttributeTable neurons, PermittedSynapses usual,
+      Consumer<String> notes) {
     this.config = config;
     this.generator = generator;
     this.options = options;
@@ -38,6 +51,12 @@ final class WiringChoice {
     }
     permitted = options.connect().<PermittedSynapses>map(condition -> ConnectionRule.of("--connect", neurons, condition))
         .orElse(usual);
+    // The synapses of an embedding are there before any neuron is matched to a unit, so they cannot refer to its id.
+    AttributeTable named = neurons.has(RecordedUnits.COLUMN) ? AttributeTable.ofRows(neurons.rows()) : neurons;
+    Function<SynapseList, EdgeList> edges =
+        list -> list.in(named, config.population().feedForward(), config.time().synapticDelayMs(), notes);
+    plastic = options.plastic().map(edges);
+    fixed = options.fixed().map(edges);
   }
 
   /** The populations with the excitatory neurons that the user has chosen. */
@@ -63,11 +82,11 @@ final class WiringChoice {
   /** The static synapses by presynaptic neuron; null if there are none. */
   @Nullable
   SynapseTable staticSynapses() {
-    if (options.fixed().isEmpty()) {
+    if (fixed.isEmpty()) {
       return generator.staticSynapses();
     }
     double[] weights = weights(config.generators().staticWiring(), "jee", "jie", "jei", "jii");
-    return generator.staticSynapses(ListedWiring.fixed(options.fixed().get(), config.population(), weights)::fill);
+    return generator.staticSynapses(ListedWiring.fixed(fixed.get(), config.population(), weights)::fill);
   }
 
   /** The plastic synapses by postsynaptic neuron. Notes for the user are added to {@code notes}. */
@@ -76,7 +95,7 @@ final class WiringChoice {
     if (options.couplings().isPresent()) {
       synapses = generator.plasticSynapses(plan, options.couplings().get()::fill);
     } else {
-      synapses = options.plastic().isPresent() ? listed(plan) : generator.plasticSynapses(plan, activity, permitted);
+      synapses = plastic.isPresent() ? listed(plan) : generator.plasticSynapses(plan, activity, permitted);
     }
     long without =
         IntStream.range(0, config.population().neurons())
@@ -92,7 +111,7 @@ final class WiringChoice {
     return generator.plasticSynapses(
         plan,
         ListedWiring.plastic(
-            options.plastic().orElseThrow(), config.population(), config.dynamics().learning().bounds(), weights)::fill);
+            plastic.orElseThrow(), config.population(), config.dynamics().learning().bounds(), weights)::fill);
   }
 
   /** The weights in the arguments of a plugin; empty if it has others. */

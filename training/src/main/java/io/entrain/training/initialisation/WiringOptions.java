@@ -1,6 +1,6 @@
 package io.entrain.training.initialisation;
 
-import io.entrain.network.EdgeList;
+import io.entrain.recordings.synapse.SynapseList;
 import java.util.Optional;
 
 /**
@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param couplings plastic synapses between all neurons with known weights, in place of {@code plastic} and {@code excitatory}
  */
 public record WiringOptions(
-    Optional<EdgeList> plastic,
-    Optional<EdgeList> fixed,
+    Optional<SynapseList> plastic,
+    Optional<SynapseList> fixed,
     Optional<String> excitatory,
     Optional<String> connect,
     Optional<InitialCouplings> couplings) {
@@ -22,7 +22,7 @@ public record WiringOptions(
   public static final WiringOptions NONE = new WiringOptions(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
   /** Wiring without known couplings. */
-  public WiringOptions(Optional<EdgeList> plastic, Optional<EdgeList> fixed, Optional<String> excitatory, Optional<String> connect) {
+  public WiringOptions(Optional<SynapseList> plastic, Optional<SynapseList> fixed, Optional<String> excitatory, Optional<String> connect) {
     this(plastic, fixed, excitatory, connect, Optional.empty());
   }
 

@@ -1,0 +1,102 @@
+package io.entrain.recordings.synapse;
+
+import io.entrain.attributes.TableReader;
+import io.entrain.attributes.TableReader.Row;
+import io.entrain.config.expression.Condition;
+import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.network.EdgeList;
+import io.entrain.recordings.session.format.ArrayFiles;
+import io.entrain.recordings.session.reading.ReadingLog;
+import io.entrain.recordings.session.rows.CsvRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the synapses of a network from a table with a row for each, or from a matrix; as text, or as arrays. */
+public final class EdgeFile {
+  private EdgeFile() {}
+
+  /**
+   * Reads a file.
+   *
+   * @throws DataFileException if it cannot be read, states something that would not be used, or leaves open what it means
+   */
+  public static SynapseList read(SynapseSource source) {
+    try {
+      return ArrayFiles.hasArrays(source.file())
+          ? ArrayFiles.read(source.file(), new ReadingLog(), file -> SynapseArrays.read(source, file))
+          : text(source);
+    } catch (IOException e) {
+      throw IoFailures.reading(source.file(), e);
+    }
+  }
+
+  /** Writes synapses to a folder, and returns the file. Its name follows from the content, so it replaces no other synapses. */
+  public static Path save(EdgeList edges, Path folder) {
+    int[] hashes = {Arrays.hashCode(edges.from()), Arrays.hashCode(edges.to()), Arrays.hashCode(edges.weights())};
+    Path file = folder.resolve("wiring-" + Sha256.fingerprint(Arrays.toString(hashes)) + ".h5");
+    Hdf5Writer writer =
+        new Hdf5Writer(FileHeader.current("")).ints("from_number", fromOne(edges.from())).ints("to_number", fromOne(edges.to()));
+    (edges.weights() == null ? writer : writer.doubles("weight", edges.weights())).write(file);
+    return file;
+  }
+
+  private static int[] fromOne(int[] neurons) {
+    return Arrays.stream(neurons).map(neuron -> neuron + 1).toArray();
+  }
+
+  private static SynapseList text(SynapseSource source) {
+    List<String> notes = new ArrayList<>();
+    try (TableReader table = TableReader.openWithAnyHeader(source.file(), "", notes::add)) {
+      List<String> header = table.header();
+      ColumnRoles roles = new ColumnRoles(source, header, _ -> false);
+      if (!roles.hasEnds() && source.columns().isEmpty() && (!source.axes().isEmpty() || areNumbers(header.subList(1, header.size())))) {
+        return matrix(source, table, notes);
+      }
+      roles.requireEnds(", and " + source.axesOption() + " a matrix with the names of its neurons in the header and the first column");
+      if (!source.axes().isEmpty()) {
+        throw source.refusal("is a list of synapses, and no matrix", "leave out " + source.axesOption());
+      }
+      roles.requireAllUsed(_ -> true);
+      SynapseRows rows = new SynapseRows(source, roles, true);
+      for (Optional<Row> row = table.next(); row.isPresent(); row = table.next()) {
+        rows.add(row.get());
+      }
+      return rows.build(notes);
+    }
+  }
+
+  private static boolean areNumbers(List<String> cells) {
+    return !cells.isEmpty() && cells.stream().noneMatch(cell -> Double.isNaN(Condition.number(cell)));
+  }
+
+  /** Only numbers, or a header and a first column with the names of the neurons. The corner then names the rows, as pandas writes it. */
+  private static SynapseList matrix(SynapseSource source, TableReader table, List<String> notes) {
+    List<String> header = table.header();
+    int first = areNumbers(header) ? 0 : 1;
+    WeightMatrix.Builder elements = new WeightMatrix.Builder();
+    List<String> ofRows = new ArrayList<>();
+    for (Optional<Row> next = first == 0 ? Optional.of(new Row(1, header)) : table.next(); next.isPresent(); next = table.next()) {
+      Row row = next.get();
+      for (int column = first; column < header.size(); column++) {
+        if (!row.text(column).isEmpty()) {
+          elements.addUnlessZero(ofRows.size(), column - first, CsvRows.number(source.file(), row, column));
+        }
+      }
+      ofRows.add(row.text(0));
+    }
+    List<String> ofColumns = header.subList(first, header.size());
+    WeightMatrix matrix = elements.build(ofRows.size(), ofColumns.size());
+    Role endOfRows = matrix.endOfRows(source, List.of(header.getFirst(), ""), first == 0 || ofRows.equals(ofColumns));
+    WeightMatrix.Labels labels = new WeightMatrix.Labels(
+        endOfRows == Role.FROM ? ofRows : ofColumns, endOfRows == Role.FROM ? ofColumns : ofRows, List.of(header.getFirst()));
+    return matrix.synapses(source, endOfRows, Optional.of(labels).filter(_ -> first > 0), true, notes);
+  }
+}
