@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads the synapses of a network from a table with a row for each, or from a matrix; as text, or as arrays. */
 public final class EdgeFile {
@@ -77,13 +78,19 @@ public final class EdgeFile {
     return !cells.isEmpty() && cells.stream().noneMatch(cell -> Double.isNaN(Condition.number(cell)));
   }
 
+  /** Whether a line is the header that pandas gives to a plain matrix. Of a few columns, it could also be weights. */
+  private static boolean countsColumns(List<String> cells) {
+    return cells.size() > 3 && IntStream.range(0, cells.size()).allMatch(column -> cells.get(column).equals(Integer.toString(column)));
+  }
+
   /** Only numbers, or a header and a first column with the names of the neurons. The corner then names the rows, as pandas writes it. */
   private static SynapseList matrix(SynapseSource source, TableReader table, List<String> notes) {
     List<String> header = table.header();
     int first = areNumbers(header) ? 0 : 1;
     WeightMatrix.Builder elements = new WeightMatrix.Builder();
     List<String> ofRows = new ArrayList<>();
-    for (Optional<Row> next = first == 0 ? Optional.of(new Row(1, header)) : table.next(); next.isPresent(); next = table.next()) {
+    boolean hasHeader = first > 0 || countsColumns(header);
+    for (Optional<Row> next = hasHeader ? table.next() : Optional.of(new Row(1, header)); next.isPresent(); next = table.next()) {
       Row row = next.get();
       for (int column = first; column < header.size(); column++) {
         if (!row.text(column).isEmpty()) {

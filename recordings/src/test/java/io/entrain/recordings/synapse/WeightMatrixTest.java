@@ -106,6 +106,11 @@ class WeightMatrixTest {
   }
 
   @Test
+  void shouldNotTakeTheNumbersOfTheColumnsForWeights() throws IOException {
+    assertThat(read(table(folder, "0,1,2,3/0,0,5,0/2,0,0,0/0,-1,0,0/0,0,0,0"), "", "post,pre")).isEqualTo(SYNAPSES);
+  }
+
+  @Test
   void shouldFollowTheLabelsInOtherArrays() throws IOException {
     Path file = npz(folder, Map.of("J", npy("2, 3", 0, 2, 0, 5, 0, 0), "post", vector(2, 1), "pre", vector(3, 1, 2)));
     assertThat(read(file, "", "post,pre")).containsExactly("0>1:2", "2>0:5");
