@@ -112,6 +112,8 @@ class EmbedOptions(TypedDict, total=False):
     nloops: Optional[int]
     format: Optional[str]
     static_wiring: Wiring
+    static_wiring_columns: Texts
+    static_wiring_axes: Optional[str]
     connect: Optional[str]
     dataset: Optional[str]
     time_axis: Optional[str]
@@ -156,7 +158,11 @@ class InitOptions(TypedDict, total=False):
     tasks: Optional[int]
     stimulus_limit: Optional[int]
     wiring: Wiring
+    wiring_columns: Texts
+    wiring_axes: Optional[str]
     static_wiring: Wiring
+    static_wiring_columns: Texts
+    static_wiring_axes: Optional[str]
     excitatory: Neurons
     connect: Optional[str]
     itasks: Optional[str]
@@ -262,6 +268,8 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "ntrials": ("trials", "integer"),
         "format": ("format", "string"),
         "static_wiring": ("static_wiring", "file"),
+        "static_wiring_columns": ("static_wiring_columns", "array"),
+        "static_wiring_axes": ("static_wiring_axes", "string"),
         "connect": ("connect", "string"),
         "dataset": ("dataset", "string"),
         "time_axis": ("time_axis", "string"),

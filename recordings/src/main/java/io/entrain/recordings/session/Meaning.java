@@ -64,12 +64,7 @@ public enum Meaning {
   END_OF_TRIAL,
   DURATION_OF_TRIAL,
   /** Beginning and end of each trial, as two columns. */
-  INTERVAL_OF_TRIAL,
-  /** The presynaptic neuron of a synapse. */
-  FROM_NEURON,
-  /** The postsynaptic neuron of a synapse. */
-  TO_NEURON,
-  WEIGHT;
+  INTERVAL_OF_TRIAL;
 
   private static final Map<Meaning, List<Name>> NAMES = read();
 

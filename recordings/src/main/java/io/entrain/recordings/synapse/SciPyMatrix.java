@@ -9,7 +9,7 @@ import java.util.List;
 
 /** Reads what {@code scipy.sparse.save_npz} writes. A stored zero is a synapse, unless it only fills a block or a diagonal. */
 final class SciPyMatrix {
-  private static final String DATA = "data";
+  static final String DATA = "data";
 
   private final ArrayFile file;
   private final int rows;

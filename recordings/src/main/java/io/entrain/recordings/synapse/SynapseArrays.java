@@ -6,6 +6,7 @@ import io.entrain.attributes.TableReader.Row;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.session.Spelling;
 import io.entrain.recordings.session.storage.ArrayFile;
+import io.entrain.recordings.session.storage.MatlabVariables;
 import io.entrain.recordings.session.storage.NamedArray;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import us.hebi.matlab.mat.types.Sparse;
 
 /**
  * Reads synapses from a file of arrays: a matrix, perhaps with the names of its neurons, or a vector for each column of a table.
@@ -32,7 +34,7 @@ final class SynapseArrays {
   private SynapseArrays(SynapseSource source, ArrayFile file) throws IOException {
     this.source = source;
     this.file = file;
-    arrays = NamedArray.of(file);
+    arrays = NamedArray.of(file).stream().map(array -> sparse(array).map(matrix -> withShape(array, matrix)).orElse(array)).toList();
     roles = new ColumnRoles(source, arrays.stream().map(this::label).toList(), this::isMatrix);
   }
 
@@ -42,11 +44,32 @@ final class SynapseArrays {
         throw source.refusal("is a single sparse matrix", "leave out " + source.columnsOption());
       }
       WeightMatrix matrix = SciPyMatrix.read(file);
-      return matrix.synapses(source, matrix.endOfRows(source, List.of(), true), Optional.empty(), true, List.of());
+      return matrix
+          .synapses(source, matrix.endOfRows(source, List.of(), true), Optional.empty(), !file.isTruthValues(SciPyMatrix.DATA), List.of());
     }
     SynapseArrays reader = new SynapseArrays(source, file);
     Optional<Integer> matrix = reader.findMatrix();
     return matrix.isPresent() ? reader.matrix(matrix.get()) : reader.table();
+  }
+
+  /** Only the stored elements of a sparse matrix of MATLAB are read, so it may be too large to be read as a full one. */
+  private static Optional<Sparse> sparse(NamedArray array) {
+    return array.file() instanceof MatlabVariables variables ? variables.sparse(array.name()) : Optional.empty();
+  }
+
+  private static NamedArray withShape(NamedArray array, Sparse matrix) {
+    long[] shape = {matrix.getNumRows(), matrix.getNumCols()};
+    return new NamedArray(array.file(), array.name(), NamedArray.Form.NUMBERS, shape, Optional.empty());
+  }
+
+  private static WeightMatrix elements(NamedArray array) throws IOException {
+    Optional<Sparse> sparse = sparse(array);
+    if (sparse.isEmpty()) {
+      return WeightMatrix.dense((int) array.shape()[0], (int) array.shape()[1], array.numbers());
+    }
+    WeightMatrix.Builder elements = new WeightMatrix.Builder();
+    sparse.get().forEach((row, column, real, _) -> elements.addUnlessZero(row, column, real));
+    return elements.build((int) array.shape()[0], (int) array.shape()[1]);
   }
 
   /** The name of an array, with the unit that the file gives to weights or delays. In an unknown one, they have no role. */
@@ -100,10 +123,10 @@ final class SynapseArrays {
       roles.requireEnds("");
       labels = Optional.of(new WeightMatrix.Labels(texts(Role.FROM), texts(Role.TO), roles.ends()));
     }
-    WeightMatrix matrix = WeightMatrix.dense((int) array.shape()[0], (int) array.shape()[1], array.numbers());
+    WeightMatrix matrix = elements(array);
     boolean sameLabels = labels.stream().allMatch(each -> each.pre().equals(each.post()));
     Role endOfRows = matrix.endOfRows(source, file.dimensions(array.name()), sameLabels);
-    return matrix.synapses(source, endOfRows, labels, true, List.of());
+    return matrix.synapses(source, endOfRows, labels, !file.isTruthValues(array.name()), List.of());
   }
 
   private List<String> texts(Role role) throws IOException {

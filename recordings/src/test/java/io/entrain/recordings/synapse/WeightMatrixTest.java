@@ -88,6 +88,22 @@ class WeightMatrixTest {
   }
 
   @Test
+  void shouldTakeNoWeightsFromBooleans() throws IOException {
+    byte[] connected = npy("|b1", "2, 2", new byte[] {0, 1, 0, 0});
+    assertThat(read(Files.write(folder.resolve("w.npy"), connected), "", "post,pre")).containsExactly("1>0");
+    assertThat(read(npz(folder, Map.of("A", connected)), "", "post,pre")).containsExactly("1>0");
+    Map<String, byte[]> stored = Map.of("row", vector(0, 1), "col", vector(1, 0), "data", npy("|b1", "2,", new byte[] {1, 0}));
+    assertThat(read(sparse("coo", 2, stored), "", "post,pre")).containsExactly("1>0");
+  }
+
+  /** The file is from savemat of SciPy, and has one element in a matrix of 20000 x 20000. */
+  @Test
+  void shouldReadASparseMatrixOfMatlabThatIsTooLargeToBeFull() {
+    Path file = Path.of("src/test/resources/recordings/sparse-weights.mat");
+    assertThat(read(file, "", "post,pre")).containsExactly("2>19999:0.5");
+  }
+
+  @Test
   void shouldTakeTheAxesThatAFileNames() {
     Path file = write(hdf5().doubles("J", WEIGHTS, 3, 3).attribute("J", "axes", "pre,post"));
     assertThat(read(file, "", null)).containsExactlyInAnyOrderElementsOf(TRANSPOSED);

@@ -25,6 +25,11 @@ public interface ArrayFile {
 
   boolean isText(String name) throws IOException;
 
+  /** Whether the type of an array of numbers is Boolean. */
+  default boolean isTruthValues(String name) throws IOException {
+    return false;
+  }
+
   /** Whether an array is a list of vectors or matrices, such as a cell array of numbers in MATLAB. */
   default boolean isList(String name) throws IOException {
     return false;

@@ -221,6 +221,12 @@ public record Hdf5Arrays(
         && !place.file().isTruthValues(place.path()) && !attribute(name, MATLAB_CLASS).equals(Optional.of(CHAR));
   }
 
+  @Override
+  public boolean isTruthValues(String name) {
+    Place place = place(name);
+    return place.isNumeric() && (place.file().isTruthValues(place.path()) || attribute(name, MATLAB_CLASS).equals(Optional.of("logical")));
+  }
+
   /** The numbers of an array as they are stored, with the axes in the order of HDF5. */
   public NumericDataset stored(String name) {
     return place(name).file().dataset(place(name).path());

@@ -150,6 +150,20 @@ public record MatlabVariables(Path path, Map<String, Variable> variables) implem
     return all.stream().findFirst();
   }
 
+  /** A variable that is a sparse matrix, whatever its size is. */
+  public Optional<Sparse> sparse(String name) {
+    return single(name).filter(Sparse.class::isInstance).map(Sparse.class::cast);
+  }
+
+  private Optional<Array> single(String name) {
+    return Optional.ofNullable(variables.get(name)).filter(Variable::isArray).map(variable -> variable.elements.getFirst());
+  }
+
+  @Override
+  public boolean isTruthValues(String name) {
+    return single(name).filter(array -> array instanceof Matrix matrix && matrix.isLogical()).isPresent();
+  }
+
   @Override
   public boolean isText(String name) {
     List<Array> elements = get(name).elements;

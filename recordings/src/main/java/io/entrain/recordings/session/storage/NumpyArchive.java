@@ -86,6 +86,11 @@ public record NumpyArchive(Path path, ZipFile zip) implements ArrayFile, AutoClo
   }
 
   @Override
+  public boolean isTruthValues(String name) throws IOException {
+    return header(name).isTruthValues(field(name));
+  }
+
+  @Override
   public boolean isText(String name) throws IOException {
     return header(name).isText(field(name));
   }

@@ -1,5 +1,8 @@
 package io.entrain.recordings.session.storage;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -28,6 +31,13 @@ public record NumpyFile(Path path, NumpyArray array, String name) implements Arr
   @Override
   public String[] texts(String name) {
     return array.texts();
+  }
+
+  @Override
+  public boolean isTruthValues(String name) throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      return NumpyHeader.read(path, "array", in).isTruthValues("");
+    }
   }
 
   @Override

@@ -89,6 +89,10 @@ record NumpyHeader(Path file, String what, Map<String, String> types, boolean fo
     return types.get(field).replaceAll("[<>|=]", "");
   }
 
+  boolean isTruthValues(String field) {
+    return type(field).equals("b1");
+  }
+
   boolean isText(String field) {
     return type(field).matches("[US].*");
   }
