@@ -13,11 +13,11 @@ Indices of neurons, conditions and trials count from 0, and loops from 1. Join a
 """
 
 from .cluster import Cluster, Run, connect
-from .command import EntrainError, EntrainWarning
 from .cross_validation import CrossValidation, FoldComparison, FoldEffects, cross_validate
 from .data_directory import Experiment
 from .document import Document
 from .embedding import EmbeddedNetwork, embed
+from .errors import EntrainError, EntrainWarning
 from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id, by_index

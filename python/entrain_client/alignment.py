@@ -10,7 +10,8 @@ from typing import Any, Container, Dict, List, NamedTuple, Optional, Sequence, S
 import h5py
 import numpy as np
 
-from . import command, units
+from . import command, data, units
+from .forms import Array
 from .identifiers import by_id
 from .record import Record, with_columns
 from .tables import read_cells, read_column, read_table
@@ -92,7 +93,8 @@ class Alignment(NamedTuple):
 
     def indices(self, name: str, given: Any, neurons: int) -> np.ndarray:
         """The indices of the neurons that the argument ``name`` selects. A Boolean mask may leave out the hidden neurons."""
-        if self.hidden and np.shape(given) == (neurons - self.hidden,) and np.asarray(given).dtype == bool:
+        given = data.read(name, given)
+        if self.hidden and isinstance(given, Array) and given.values.shape == (neurons - self.hidden,) and given.values.dtype == bool:
             neurons -= self.hidden
         return units.indices(name, given, self.unit_ids(neurons), self.names)
 

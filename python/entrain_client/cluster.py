@@ -13,7 +13,7 @@ from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, U
 
 import numpy as np
 
-from . import arguments, command, http_download, http_upload, jobs, scan_request, transfer
+from . import arguments, command, data, http_download, http_upload, jobs, scan_request, transfer
 from .arguments import Drive
 from .command import EntrainError
 from .document import document_of
@@ -232,7 +232,7 @@ class Cluster:
 
         ``values``: for each parameter, its values, written as in entrain.conf. The other arguments are those of ``entrain sweep``.
         """
-        lines = [f"{name} = {', '.join(map(str, each))}" for name, each in (values or {}).items()]
+        lines = [f"{name} = {', '.join(map(str, data.parameters(name, each)))}" for name, each in (values or {}).items()]
         job = jobs.of("sweep", {**options, "set": lines + command.texts("set", options.get("set") or ()), "ntrials": trials})
         return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
 
@@ -323,8 +323,8 @@ class Cluster:
         headers = {"Content-Type": "application/json"}
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
-        data = None if body is None else json.dumps(body, default=_number).encode()
-        return self._connection.send(method, path, headers, data, _record)
+        content = None if body is None else json.dumps(body, default=_number).encode()
+        return self._connection.send(method, path, headers, content, _record)
 
     def _post_part(self, path: str, part: bytes) -> None:
         self._connection.send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)

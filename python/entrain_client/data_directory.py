@@ -14,7 +14,7 @@ from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Seque
 import h5py
 import numpy as np
 
-from . import alignment, arguments, atomic_file, checkpoints, command, stored
+from . import alignment, arguments, atomic_file, checkpoints, command, data, stored
 from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
@@ -36,10 +36,6 @@ PARAMETERS = "entrain.conf"
 _OF_A_FIT = ("fit.json", "test.h5", "spikes.h5")
 # A seed that is drawn stays the same in a table of floating-point numbers.
 _SEED_BITS = 53
-
-
-def plain_value(value: object) -> object:
-    return value.tolist() if isinstance(value, (np.ndarray, np.generic)) else value
 
 
 class Experiment:
@@ -190,9 +186,9 @@ class Experiment:
         everything = isinstance(neurons, str) and neurons == "all"
         chosen = f"1:{int(self.param.Ncells)}" if everything else self._neurons("neurons", neurons)
         sampling = arguments.sampling(options, self._ready())
-        words = command.options({"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling})
-        with command.holding():
-            command.run("test", self.directory, *words)
+        given: Mapping[str, object] = {"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling}
+        with folder_for_arguments() as folder, command.holding():
+            command.run("test", self.directory, *command.options({**given, "signals": saved_signals(given.get("signals"), Path(folder))}))
             return TestResults(Path(options.get("save_in") or self.directory, "test.h5"), alignment.of(self.directory))
 
     def simulate(
@@ -387,7 +383,7 @@ class Experiment:
         ``correlation``, ``explained``, the ``release`` that made it, and others. A network that has failed has NaN, and a ``reason``. If
         the sweep is interrupted, the same call continues it.
         """
-        values = [f"{name} = {_values(given)}" for name, given in parameters.items()]
+        values = [f"{name} = {_values(name, given)}" for name, given in parameters.items()]
         words = command.options({"nloops": loops, "seeds": seeds, "ntrials": trials, "threads": threads, "format": format, "set": values})
         networks: List[Record] = []
         try:
@@ -542,11 +538,9 @@ def _given_or_drawn(seed: Optional[int]) -> int:
     return secrets.randbits(_SEED_BITS) if seed is None else seed
 
 
-def _values(given: object) -> str:
+def _values(name: str, given: object) -> str:
     """The values of a parameter, separated by commas, as ``entrain sweep --set`` reads them."""
-    plain = plain_value(given)
-    values = plain if isinstance(plain, (list, tuple)) else [plain]
-    return ", ".join(json.dumps(plain_value(value), ensure_ascii=False) for value in values)
+    return ", ".join(json.dumps(value, ensure_ascii=False) for value in data.parameters(name, given))
 
 
 def _or_nan(value: object) -> object:
@@ -563,7 +557,7 @@ def _number(text: str) -> object:
 
 def _column(name: str, texts: Iterable[str]) -> np.ndarray:
     if name == "digest":
-        return np.array(texts)
+        return np.array([str(text) for text in texts])
     if name in ("loop", "task"):
         return np.array([int(text) for text in texts])
     return np.array([float(text) if text else np.nan for text in texts])

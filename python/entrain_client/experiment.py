@@ -5,9 +5,9 @@ import os
 from pathlib import Path
 from typing import Any, Mapping, Optional, Union
 
-from . import alignment, atomic_file, command
+from . import alignment, atomic_file, command, data
 from .command import EntrainError
-from .data_directory import Experiment, PARAMETERS, plain_value
+from .data_directory import Experiment, PARAMETERS
 from .options import ImportOptions
 from .recordings import FittedNetwork
 from .results import PerturbationResults
@@ -73,11 +73,4 @@ def _write_parameters(file: Path, parameters: Mapping[str, object]) -> None:
 
 def _written(name: str, value: object) -> str:
     """A value as JSON. Each entry of a dictionary has its own line, so that messages can name it."""
-
-    def plain(inner: object) -> object:
-        converted = plain_value(inner)
-        if converted is inner:
-            raise TypeError(f"{name}: takes numbers, texts, arrays, and lists or dictionaries of these, not {type(inner).__name__}")
-        return converted
-
-    return json.dumps(plain_value(value), ensure_ascii=False, default=plain, indent=2 if isinstance(value, dict) else None)
+    return json.dumps(data.parameter(name, value), ensure_ascii=False, indent=2 if isinstance(value, dict) else None)

@@ -1,18 +1,18 @@
 """Saves the arrays, matrices and tables that calls take in place of files."""
 
 import contextlib
-import numbers
 import os
 from pathlib import Path
-from typing import Any, Callable, Dict, Iterator, Mapping, Optional, Sequence, Tuple, cast
+from typing import Any, Callable, Dict, Iterator, List, Mapping, Optional, Tuple
 
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, sessions, signals, units
-from .command import EntrainError
+from . import alignment, arguments, command, data, labels, over_time, saved_tables, signals, wiring
+from .errors import EntrainError
+from .forms import Array
 from .messages import folder_for_arguments
-from .synapses import Synapses
+from .record import Record
 
 _OVER_TIME = ("rates", "targets", "feedforward_rates")
 _VECTORS = ("neuron_map", "sigma")
@@ -28,15 +28,8 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
     ``network``: the one whose ids the neurons and synapses have, if that is not the network in the directory. If the command fails, the
     directory keeps its files, and the message names the argument. The block holds the directory, as ``command.holding`` does.
     """
-    passed, network = {**given, "bin": arguments.time(given.get("bin"))}, network or directory
-    in_memory = [name for name in (*_OVER_TIME, "stimulus", *_VECTORS, *_WIRINGS) if not _is_option(name, given.get(name))]
-    same_units = not given.get("embed") and given.get("neuron_map") is None
-    for name in _NEURONS:
-        passed[name] = arguments.rows(name, given.get(name), given.get("rates") if same_units else None, network)
-    over_time = [name for name in _OVER_TIME if given.get(name) is not None]
-    if over_time and over_time[0] in in_memory:
-        passed["time_axis"] = "first"
-    contents = {name: _content(name, passed, network) for name in in_memory}
+    passed: Dict[str, Any] = {**given, "bin": arguments.time(given.get("bin"), "bin")}
+    contents = _contents(passed, network or directory)
     files = {name: directory / f"given-{name}.h5" for name in contents}
     with command.holding(directory), contextlib.ExitStack() as saved:
         if contents and not directory.exists():
@@ -64,85 +57,135 @@ def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict
     options = arguments.perturbation(given, network)
     pattern, table = options.get("drive_pattern"), options.get("perturbations")
     with folder_for_arguments() as folder, command.holding():
-        if not _is_option("drive_pattern", pattern):
+        if isinstance(pattern, np.ndarray):
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
             options["drive_pattern"] = file = Path(folder, f"{name}.npy")
-            np.save(file, np.ascontiguousarray(arguments.array(name, pattern), float))
+            np.save(file, pattern.astype(float, order="C"))
         options["signals"] = signals.saved(options.get("signals"), Path(folder))
-        if hasattr(table, "keys"):
-            options["perturbations"] = sessions.save_columns(cast(Any, table), Path(folder, "perturbations.csv"))
+        if table is not None:
+            options["perturbations"] = saved_tables.periods_file("perturbations", table, Path(folder))
         yield options
 
 
 def _is_option(name: str, given: object) -> bool:
     """Whether the command takes a value as it is."""
     several = isinstance(given, (list, tuple)) and name in _OVER_TIME and all(isinstance(each, (str, os.PathLike)) for each in given)
-    return given is None or several or isinstance(given, (str, os.PathLike)) or name == "sigma" and isinstance(given, numbers.Real)
+    return given is None or several or isinstance(given, (str, os.PathLike)) or name == "sigma" and data.is_single(given)
 
 
-def _content(name: str, options: Mapping[str, Any], network: Path) -> Mapping[str, np.ndarray]:
-    if name in _WIRINGS:
-        return _synapses(name, options[name], lambda: _ids(name, options, network))
-    table = arguments.array(name, options[name])
-    time_last = name in _OVER_TIME and options.get("time_axis") == "last" and table.ndim > 1  # as in the files that come with it
-    return {"table": table.swapaxes(-1, -2) if time_last else table}
+def _contents(options: Dict[str, Any], network: Path) -> Dict[str, Mapping[str, np.ndarray]]:
+    """The arrays of the file for each argument in memory. Puts the neurons that they select, and what they state, into the options."""
+    in_memory = [name for name in (*_OVER_TIME, "stimulus", *_VECTORS, *_WIRINGS) if not _is_option(name, options.get(name))]
+    first = next((name for name in _OVER_TIME if options.get(name) is not None), None)
+    time_last = options.get("time_axis") == "last"  # it describes the first source: an array, or else the files that come with them
+    timed = {
+        name: over_time.ordered(name, options[name], time_last and first in in_memory and name in _OVER_TIME)
+        for name in in_memory if name in (*_OVER_TIME, "stimulus")}
+    if first in in_memory and not time_last:
+        options["time_axis"] = "first"
+    same_units = not options.get("embed") and options.get("neuron_map") is None
+    recorded = arguments.units_of(options.get("rates"))
+    known = recorded if same_units and recorded else alignment.of(network)
+    learned = next((name for name in ("rates", "targets") if name in timed), None)
+    columns = recorded.ids if recorded else known.ids if same_units else None
+    arrays = {name: array for name, (array, _) in timed.items()}
+    if learned is not None:
+        arrays[learned], columns = _learned(learned, arrays[learned], known.ids if same_units else None)
+        known = known._replace(ids=columns) if same_units and known.ids is None else known
+    for name in _NEURONS:
+        options[name] = arguments.rows(name, options.get(name), known)
+    for name, (_, times_s) in timed.items():
+        if times_s is not None:
+            _use_times(name, times_s, options, network)
+    _align_conditions(arrays, None if recorded is None else recorded.tasks)
+    arrays.update({name: data.array(name, options[name]) for name in _VECTORS if name in in_memory})
+    contents: Dict[str, Mapping[str, np.ndarray]] = {}
+    for name, array in arrays.items():
+        if not array.axes:
+            raise TypeError(f"{name}: takes a file or an array of real numbers, not a single value")
+        if name != learned:
+            ids = _ids_of(name, array, columns if name in ("sigma", "targets") else known.ids, known)
+            array = labels.in_order_of_neurons(name, array, len(array.axes) - 1, ids)
+        table = over_time.numbers(name, array)
+        contents[name] = {"table": table.swapaxes(-1, -2) if time_last and name in _OVER_TIME and table.ndim > 1 else table}
+    for name in set(_WIRINGS).intersection(in_memory):
+        contents[name] = wiring.arrays(name, options[name], _network_ids(name, options, network, known), known.ids)
+    return contents
 
 
-def _synapses(name: str, given: Any, ids: Callable[[], Tuple[np.ndarray, int]]) -> Mapping[str, np.ndarray]:
-    """The arrays of a file of synapses. ``ids``: returns those of the neurons, and the number of feed-forward neurons."""
-    labels = [axis.name for axis in getattr(given, "axes", ())]
-    if isinstance(given, Synapses):
-        return _matrix(*given._ends(), given.data, given.shape)
-    if labels in (["post_id", "pre_id"], ["pre_id", "post_id"]):
-        oriented = given if labels[0] == "post_id" else given.T
-        weights = arguments.array(name, oriented)
-        post, pre = np.nonzero(weights)
-        return _by_ids(name, oriented.index[post], oriented.columns[pre], weights[post, pre], *ids())
-    if hasattr(given, "tocoo"):
-        elements = given.tocoo(copy=True)
-        elements.sum_duplicates()
-        if elements.dtype == bool:
-            elements.eliminate_zeros()
-        return _matrix(elements.row, elements.col, None if elements.dtype == bool else arguments.array(name, elements.data), elements.shape)
-    names = getattr(getattr(given, "dtype", None), "names", None) or (list(given.keys()) if hasattr(given, "keys") else [])
-    if {"post_id", "pre_id", "weight_ms"} <= set(names):
-        return _by_ids(name, given["post_id"], given["pre_id"], arguments.array(name, given["weight_ms"]), *ids())
-    if any(isinstance(column, str) for column in names):
-        return {str(column): _column(given[column]) for column in names}
-    weights = arguments.array(name, given)
-    if weights.ndim != 2:
-        raise EntrainError(f"{name}: has the shape {weights.shape}: must be a matrix, with a row for each postsynaptic neuron")
-    post, pre = np.nonzero(weights)
-    return _matrix(post, pre, None if np.asarray(given).dtype == bool else weights[post, pre], weights.shape)
+def _learned(name: str, activity: Array, ids: Optional[np.ndarray]) -> Tuple[Array, Optional[np.ndarray]]:
+    """Activity in the order of the network, and the ids of its columns. Other labels than those of the network name its neurons anew."""
+    axis, size = activity.axes[-1], activity.values.shape[-1]
+    own = np.arange(size) if ids is None else ids
+    if not axis.is_labelled or size == 1:
+        return activity, ids
+    if len(own) == size and (ids is not None or labels.neurons(name, axis, own) is not None):
+        return labels.in_order_of_neurons(name, activity, len(activity.axes) - 1, own), ids
+    assert axis.labels is not None
+    if axis.labels.values.dtype.kind in "iuf":
+        command.warn(
+            f"{name}: its labels {labels.listed(axis.keys)} hold only in this call; later ones know the neurons by their indices, unless "
+            "neurons.csv has these labels in a column id")
+    return activity, axis.labels.values
 
 
-def _column(cells: Any) -> np.ndarray:
-    """The command refuses cells that are no numbers only in the columns that it reads."""
-    try:
-        return np.asarray(cells, dtype=float)
-    except (TypeError, ValueError):
-        return np.array(list(map(str, cells)), h5py.string_dtype())
+def _ids_of(name: str, array: Array, ids: Optional[np.ndarray], known: alignment.Alignment) -> np.ndarray:
+    """Those of the neurons on the last axis of an argument. Feed-forward neurons have none."""
+    size = array.values.shape[-1]
+    if name == "feedforward_rates":
+        inputs = data.vector(name, (f"input {number}" for number in range(size))).values
+        return inputs if labels.are_among(array.axes[-1].keys, inputs) else np.arange(size)
+    return known._replace(ids=ids).unit_ids(size)
 
 
-def _matrix(post: np.ndarray, pre: np.ndarray, weights: Optional[np.ndarray], shape: Sequence[int]) -> Mapping[str, np.ndarray]:
-    known = {} if weights is None else {"weight": weights}
-    return {"from": pre + 1, "to": post + 1, "shape": np.array(shape), **known}
+def _use_times(name: str, times_s: np.ndarray, options: Dict[str, Any], network: Path) -> None:
+    """The times of rates are their ``bin``. Those of other arguments must agree with it, or with the parameters."""
+    step_s, bin_s = labels.step(name, times_s), arguments.seconds(options["bin"]) or 0
+    if name == "rates" and options["bin"] is None:
+        options["bin"] = arguments.time(step_s)
+        return
+    if name == "stimulus" or not bin_s:
+        refusal = f"{name}: has times, but those of this network are not known yet; give its to_numpy()"
+        parameters = _parameters(options, network, refusal)
+        stimulus_ms = parameters.stim_off.value - parameters.stim_on.value
+        bin_s = (stimulus_ms / len(times_s) if name == "stimulus" else parameters.learn_every.value) / 1000
+    if not np.isclose(step_s, bin_s, rtol=1e-4, atol=0):
+        raise EntrainError(
+            f"{name}: its rows are {step_s:g} s apart, but would be used {bin_s:g} s apart; give its times in seconds, or its to_numpy()")
 
 
-def _ids(name: str, options: Mapping[str, Any], network: Path) -> Tuple[np.ndarray, int]:
-    """The ids of the neurons of a network, and the number of its feed-forward neurons, unless this call changes them."""
-    open_ids = any(options.get(each) for each in ("set", "embed")) or isinstance(options.get("rates"), (str, os.PathLike))
-    if open_ids or not (network / "entrain.conf").exists():
-        raise EntrainError(f"{name}: names neurons by ids, which this network does not have yet; give a matrix, as from to_matrix()")
+def _align_conditions(arrays: Dict[str, Array], names: Optional[List[Any]]) -> None:
+    """Numbered conditions ascend. Named ones get the order of the recording, or else that of the first argument that names them."""
+    for name, array in arrays.items():
+        axis = array.axes[0]
+        if len(array.axes) < 3 or axis.labels is None:
+            continue
+        labels.require_distinct(name, axis)
+        if axis.labels.values.dtype.kind in "iuf":
+            arrays[name] = array.taken(np.argsort(axis.labels.values))
+        else:
+            names = names or axis.keys
+            arrays[name] = array.taken(labels.positions(names, axis.keys, f"{name}: lacks the conditions"))
+
+
+def _parameters(options: Mapping[str, Any], network: Path, refusal: str) -> Record:
+    """Those of a network, unless this call changes them."""
+    are_open = any(options.get(each) for each in ("set", "embed")) or isinstance(options.get("rates"), (str, os.PathLike))
+    if are_open or not (network / "entrain.conf").exists():
+        raise EntrainError(refusal)
     (parameters,) = command.run("param", network)
-    return alignment.of(network).unit_ids(int(parameters.Ncells.value)), int(parameters.LX.value)
+    return parameters
 
 
-def _by_ids(name: str, post: Any, pre: Any, weights: np.ndarray, ids: np.ndarray, inputs: int) -> Mapping[str, np.ndarray]:
-    known = [*ids.tolist(), *(f"input {number}" for number in range(inputs))]
-    refusal = f"{name}: the network has no neurons with the ids"
-    rows, columns = (np.array(units._positions(each, known, refusal), int) for each in (post, pre))
-    return _matrix(rows, columns, weights, (len(ids), len(known) if columns.max(initial=0) >= len(ids) else len(ids)))
+def _network_ids(name: str, options: Mapping[str, Any], network: Path, known: alignment.Alignment) -> Callable[[], Tuple[np.ndarray, int]]:
+    """Returns a function that gives the ids of the neurons of a network, and the number of its feed-forward neurons."""
+
+    def ids() -> Tuple[np.ndarray, int]:
+        refusal = f"{name}: names neurons by ids, which this network does not have yet; give a matrix, as from to_matrix()"
+        parameters = _parameters(options, network, refusal)
+        return known.unit_ids(int(parameters.Ncells.value)), int(parameters.LX.value)
+
+    return ids
 
 
 @contextlib.contextmanager

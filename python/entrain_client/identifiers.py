@@ -5,7 +5,8 @@ from typing import Any, Iterable, Union
 
 import numpy as np
 
-from .command import EntrainError
+from . import data
+from .errors import EntrainError
 
 # NumPy would give their results the type of their argument, although these are no ids.
 _ALLOCATING = (np.empty_like, np.full_like, np.ones_like, np.zeros_like)
@@ -25,27 +26,27 @@ class _Marked(np.ndarray):
     """Numbers whose type says what they mean. A part of them, in any order, keeps this type; what is computed from them does not."""
 
     def __array_wrap__(self, array: Any, context: Any = None, return_scalar: bool = False) -> Any:
-        plain = np.asarray(array)
+        plain = array.view(np.ndarray)
         return plain[()] if plain.ndim == 0 else plain
 
     def __array_function__(self, function: Any, types: Any, arguments: Any, keywords: Any) -> Any:
         result = super().__array_function__(function, types, arguments, keywords)
-        return np.asarray(result) if function in _ALLOCATING else result
+        return result.view(np.ndarray) if function in _ALLOCATING else result
 
     def argsort(self, *arguments: Any, **keywords: Any) -> Any:
-        return np.asarray(self).argsort(*arguments, **keywords)
+        return self.view(np.ndarray).argsort(*arguments, **keywords)
 
     def argpartition(self, *arguments: Any, **keywords: Any) -> Any:
-        return np.asarray(self).argpartition(*arguments, **keywords)
+        return self.view(np.ndarray).argpartition(*arguments, **keywords)
 
     def __reduce_ex__(self, protocol: Any) -> Any:
         """A pickle keeps the type where this package has been imported, as in a worker process, and a plain array elsewhere."""
         modules = _Call(getattr, _Call(importlib.import_module, "sys"), "modules")
         array_type = _Call(getattr, _Call(dict.get, modules, __name__), type(self).__name__, np.ndarray)
-        return np.ndarray.view, (np.asarray(self), array_type)
+        return np.ndarray.view, (self.view(np.ndarray), array_type)
 
     def __repr__(self) -> str:
-        return repr(np.asarray(self))
+        return repr(self.view(np.ndarray))
 
 
 class UnitIds(_Marked):
@@ -63,7 +64,7 @@ def by_index(indices: Union[int, Iterable[Any]]) -> np.ndarray:
 
     >>> network.perturb(silence=entrain.by_index([3, 4, 5]))
     """
-    numbers = np.atleast_1d(np.asarray(list(indices) if isinstance(indices, Iterable) else indices))
+    numbers = _values("by_index", indices)
     if isinstance(indices, UnitIds) or numbers.ndim != 1 or numbers.dtype.kind not in "iuf" or (numbers != np.round(numbers)).any():
         raise EntrainError("by_index: takes whole numbers; give ids or a Boolean mask without it")
     return numbers.astype(int).view(NeuronIndices)
@@ -77,5 +78,11 @@ def by_id(ids: Union[int, str, Iterable[Any]]) -> np.ndarray:
 
     >>> network.perturb(silence=entrain.by_id([55, 8]))
     """
-    listed = list(ids) if isinstance(ids, Iterable) and not isinstance(ids, (str, np.ndarray)) else ids
-    return np.atleast_1d(np.asarray(listed)).view(UnitIds)
+    return _values("by_id", ids).view(UnitIds)
+
+
+def _values(name: str, given: Any) -> np.ndarray:
+    found = data.array(name, given)
+    if found.mask is not None or found.unit:
+        raise EntrainError(f"{name}: takes no missing values and no unit; give only those that you mean, as from compressed() or dropna()")
+    return found.values if found.axes else found.values[None]

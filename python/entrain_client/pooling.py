@@ -4,18 +4,14 @@ import os
 from pathlib import Path
 from typing import Any, Dict, List, Mapping, Sequence
 
-import numpy as np
-
-from . import arguments, command
-from .command import EntrainError
-from .sessions import Session, cells_of, has_time_column, session_file, trials_file
+from . import arguments, command, data, saved_tables
+from .errors import EntrainError
+from .forms import Array, Nwb, Table
+from .saved_tables import is_path, trials_file
+from .sessions import Session, has_time_column, session_file
 
 _TIMES = ("clock_offset", "source_bin")
 _LISTS_OF_NAMES = ("unit_id", "trial_id", "axes")
-
-
-def is_path(value: object) -> bool:
-    return isinstance(value, (str, os.PathLike))
 
 
 def _is_list(value: object) -> bool:
@@ -28,8 +24,10 @@ def is_list_of_sources(session: Any, trials: object, units: object) -> bool:
 
 
 def _is_source(each: Any) -> bool:
-    is_table = has_time_column(getattr(each, "columns", ()))
-    return is_path(each) or isinstance(each, Mapping) or hasattr(each, "session_start_time") or getattr(each, "ndim", 0) == 3 or is_table
+    found = None if is_path(each) else data.read("session", each)
+    if isinstance(found, Table):
+        return found.rows is None or has_time_column(found.columns)
+    return found is None or isinstance(found, Nwb) or isinstance(found, Array) and len(found.axes) == 3
 
 
 def table_of(sources: Sequence[Session], trials: Any, units: Any, one_session: bool) -> Dict[str, List[Any]]:
@@ -52,7 +50,7 @@ def table_of(sources: Sequence[Session], trials: Any, units: Any, one_session: b
 
 
 def _names_sessions(trials: Any) -> bool:
-    columns = command.run("inspect", trials)[0].get("columns", ()) if is_path(trials) else getattr(trials, "columns", trials)
+    columns = command.run("inspect", trials)[0].get("columns", ()) if is_path(trials) else saved_tables.columns_of("trials", trials)
     return any(str(name).lower().startswith("session") for name in columns)
 
 
@@ -60,21 +58,22 @@ def table_file(table: Any, folder: Path, given: Mapping[str, object]) -> str:
     """The file of a table of sessions. A table in memory is saved in ``folder``, with the sources and trials that it has in memory."""
     if is_path(table):
         return str(os.fspath(table))
-    columns = {name: cells_of(table[name]) for name in table.keys()}
-    if "source" not in columns or len({len(cells) for cells in columns.values()}) > 1:
-        lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
-        raise EntrainError(f"the sessions must have a column source, and as many values in each other column; they have {lengths}")
+    columns = {name: _cells(column) for name, column in saved_tables.columns_of("sessions", table).items()}
+    if "source" not in columns:
+        raise EntrainError(f"the sessions must have a column source; they have {', '.join(map(str, columns))}")
     rows = range(len(columns["source"]))
     if not all(is_path(source) for source in columns["source"]):
         columns.setdefault("session", [row + 1 for row in rows])
     for row in rows:
         units = _take_units(columns, row)
         for name in columns.keys() & _TIMES:
-            columns[name][row] = arguments.time(columns[name][row])
+            columns[name][row] = arguments.time(columns[name][row], name)
         own = {name: cells[row] for name, cells in columns.items() if isinstance(cells[row], (str, list, tuple)) and cells[row]}
-        source = session_file(columns["source"][row], folder, {**given, **own}, units)
+        own_trials = columns["trials"][row] if "trials" in columns else ""
+        has_trials = not isinstance(own_trials, str) or own_trials
+        source = session_file(columns["source"][row], folder, {**given, **own}, units, own_trials if has_trials else None)
         columns["source"][row] = _kept(source, folder, f"source{row + 1}")
-        trials = trials_file(columns["trials"][row], folder) if "trials" in columns else ""
+        trials = trials_file(own_trials, folder, {**given, **own})
         if trials:
             columns["trials"][row] = _kept(Path(trials), folder, f"trials{row + 1}")
     if not any(columns.get("units", ())):
@@ -82,16 +81,22 @@ def table_file(table: Any, folder: Path, given: Mapping[str, object]) -> str:
     return _kept(Path(trials_file(columns, folder)), folder, "sessions")
 
 
+def _cells(column: Array) -> List[Any]:
+    """Durations become texts."""
+    return [arguments.time(cell) if column.unit == "s" else cell for cell in column.cells()]
+
+
 def _take_units(columns: Dict[str, List[Any]], row: int) -> Any:
     """Removes the cells of a row that have a value for each unit, and returns them as a table; None if there are none."""
     units: Dict[str, Any] = {}
     for name, cells in columns.items():
         cell = cells[row]
-        if name in ("source", "trials") or np.isscalar(cell) or not hasattr(cell, "__len__"):
+        if name in ("source", "trials") or data.is_single(cell):
             continue
         cells[row] = ",".join(cell) if name in _LISTS_OF_NAMES and all(isinstance(each, str) for each in cell) else ""
         if not cells[row]:
-            units.update(cell.items() if name == "units" and hasattr(cell, "keys") else {name: cell})
+            found = data.read(name, cell) if name == "units" else cell
+            units.update(found.columns if isinstance(found, Table) else {name: cell})
     return units or None
 
 

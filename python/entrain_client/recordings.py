@@ -20,8 +20,9 @@ from .record import Record
 from .recorded_counts import read_counts
 from .recorded_trials import RecordedTrials
 from .results import long_table
-from .sessions import Session, Trials, session_file, stimulations_file, trials_file
-from .signals import saved as saved_signals
+from .saved_tables import Trials, periods_file, trials_file
+from .sessions import Session, is_from, session_file
+from .signals import options as signal_options
 from .signatures import Unpack, takes
 from .spikes import Spikes
 from .tables import Tables, read_column, read_table
@@ -368,7 +369,7 @@ def inspect(session: Session, *, source_bin: Optional[Time] = None, **options: "
     ['cue', 'id', 'side', 'start_time', 'stop_time']
     """
     with folder_for_arguments() as folder:
-        given = {"source_bin": arguments.time(source_bin), **options}
+        given: Dict[str, object] = {"source_bin": arguments.time(source_bin, "source_bin"), **options}
         file = session_file(session, Path(folder), given)
         (found,) = command.run("inspect", file, *command.options(given, joined=True))
     return found
@@ -433,14 +434,17 @@ def convert(
         raise EntrainError("session, units: must be None with a table of sessions; its columns source and units take their place")
     passed: Dict[str, object] = {**options, "simultaneous": simultaneous, "blocks": blocks}
     with folder_for_arguments() as folder:
-        given: Dict[str, object] = {
-            "sessions": None if sessions is None else pooling.table_file(sessions, Path(folder), {"source_bin": source_bin, **passed}),
-            "trials": None if trials is None else trials_file(trials, Path(folder)), "window": arguments.window(window),
-            "stimulations": None if stimulations is None else stimulations_file(stimulations, Path(folder)),
-            "bin": arguments.time(bin), "source_bin": arguments.time(source_bin), "clock_offset": arguments.time(clock_offset),
-            "smooth": arguments.time(smooth), "signals": saved_signals(signals, Path(folder)), **passed,
-        }  # fmt: skip
-        files = [session_file(session, Path(folder), given, units=cast(Any, units))] if sessions is None else []
+        times = {"bin": bin, "source_bin": source_bin, "clock_offset": clock_offset, "smooth": smooth}
+        given: Dict[str, object] = {name: arguments.time(each, name) for name, each in times.items()}
+        reading = {**passed, "source_bin": given["source_bin"]}
+        given.update(
+            passed, window=arguments.window(window), trials=None if trials is None else trials_file(trials, Path(folder), reading),
+            sessions=None if sessions is None else pooling.table_file(sessions, Path(folder), reading),
+            stimulations=None if stimulations is None else periods_file("stimulations", stimulations, Path(folder)),
+            **signal_options(
+                signals, passed.get("signal_kind"), Path(folder),
+                lambda nwb: (arguments.seconds(clock_offset) or 0) if clock_offset is not None and is_from(session, nwb) else 0))
+        files = [session_file(session, Path(folder), given, units, trials)] if sessions is None else []
         with command.holding():
             (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))
             return Recording(target, result.warnings)

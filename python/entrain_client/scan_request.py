@@ -9,8 +9,9 @@ from typing import Any, Dict, Iterator, List, Mapping, Optional, Tuple
 
 import numpy as np
 
-from . import alignment, arguments
-from .command import EntrainError
+from . import alignment, arguments, data
+from .errors import EntrainError
+from .forms import Array
 from .messages import folder_for_arguments
 from .record import Record
 
@@ -56,7 +57,8 @@ def _changes(kind: str, given: Any, network: Path) -> List[Optional[str]]:
         return [arguments.neurons(kind, each, network) for each in _sets(given)]
     if kind in ("cut", "mix"):
         values = list(given) if isinstance(given, (list, tuple)) else [given]
-        return values if kind == "cut" else [arguments.changed_inputs(None, None, each)["mix"] for each in values]
+        return [data.text(kind, each) for each in values] if kind == "cut" else [
+            arguments.changed_inputs(None, None, each)["mix"] for each in values]
     pairs = _pairs(kind, given)
     if kind == "drive":
         return [f"{arguments.neurons(kind, neurons, network)}: {current}" for neurons, current in pairs]
@@ -71,23 +73,31 @@ def _sets(given: Any) -> List[Any]:
 
 def _pairs(kind: str, given: Any) -> List[Tuple[Any, float]]:
     """All combinations of the neurons or events and the numbers in a pair. Rounding keeps those of ``np.arange`` short."""
-    try:
-        targets, values = given
-        amounts = np.atleast_1d(np.asarray(values, dtype=float))
-    except (TypeError, ValueError):
-        raise EntrainError(f"{kind} = {given!r}: must be a pair, in which each part may be a list, such as {_PAIRS[kind]}") from None
-    if amounts.ndim > 1:
+    if not isinstance(given, (list, tuple)) or len(given) != 2 or isinstance(given[1], str):
+        raise EntrainError(f"{kind} = {given!r}: must be a pair, in which each part may be a list, such as {_PAIRS[kind]}")
+    amounts = data.array(kind, given[1])
+    if len(amounts.axes) > 1:
         raise EntrainError(f"{kind}: a scan takes a list of numbers; a current for each time and neuron is its drive_pattern")
-    return [(target, round(float(amount), 9)) for target in _sets(targets) for amount in amounts]
+    if amounts.mask is not None or amounts.unit not in (("", "s") if kind == "shift" else ("",)):
+        raise TypeError(f"{kind}: takes numbers without a unit, none of which is missing")
+    values = (1000 if amounts.unit else 1) * amounts.numbers(kind)  # a shift is in ms
+    return [(target, round(float(amount), 9)) for target in _sets(given[0]) for amount in values.flat]
 
 
 def _periods(during_s: Any) -> List[Tuple[object, object]]:
     if during_s is None:
         return [("", "")]
-    periods = np.array(list(during_s) if np.iterable(during_s) else during_s, dtype=object)
-    if periods.size and (periods.ndim not in (1, 2) or periods.shape[-1] != 2 or any(np.ndim(time) for time in periods.flat)):
-        raise EntrainError(f"during_s = {during_s!r}: must be a beginning and an end, or a list of such pairs: [(0, 0.2), (0.2, 0.4)]")
-    for begin, end in periods.reshape(-1, 2):
-        if isinstance(begin, numbers.Real) and isinstance(end, numbers.Real) and not begin < end:
-            raise EntrainError(f"during_s: the period ({begin}, {end}) must end later than it begins")
-    return [(arguments.time(begin), arguments.time(end)) for begin, end in periods.reshape(-1, 2)]
+    found = data.read("during_s", during_s)
+    listed = list(found.values) if isinstance(found, Array) and data.is_nested(found) else None
+    if listed is None:
+        array = data.array("during_s", found)
+        listed = [array.taken([row]) for row in range(len(array))] if len(array.axes) == 2 else [array] * (array.values.size > 0)
+    try:
+        periods = [[arguments.time(each, "during_s") for each in arguments.pair("during_s", period)] for period in listed]
+    except EntrainError:
+        raise EntrainError(
+            f"during_s = {during_s!r}: must be a beginning and an end, or a list of such pairs: [(0, 0.2), (0.2, 0.4)]") from None
+    for begin_s, end_s in (map(arguments.seconds, period) for period in periods):
+        if begin_s is not None and end_s is not None and not begin_s < end_s:
+            raise EntrainError(f"during_s: the period ({begin_s:g}, {end_s:g}) must end later than it begins")
+    return [(begin, end) for begin, end in periods]

@@ -1,88 +1,75 @@
 """Recorded sessions in memory, saved as files that the command reads."""
 
-import csv
 import os
 import re
-import sys
+from dataclasses import replace
 from pathlib import Path
-from typing import Any, Iterable, List, Mapping, Optional, Sequence, Union, cast
+from typing import Any, Dict, Iterable, Mapping, Optional, Sequence, Union
 
 import h5py
 import numpy as np
 
-from . import arguments
-from .command import EntrainError
-from .units import joined
+from . import binned, data, labels, saved_tables, units as unit_tables
+from .errors import EntrainError
+from .forms import TIME, Array, Axis, Form, Nwb, Sparse, Table
 
 # A file or folder; spike times (s) of each unit, as a mapping from its number or name, or as a sequence; an array of binned activity, or
-# a list with one for each trial; a DataFrame; a TsGroup or TsdFrame of pynapple; an NWBFile.
+# a list with one for each trial; a DataFrame; a DataArray of xarray; a TsGroup or TsdFrame of pynapple; an NWBFile; a SpikeMonitor.
 Session = Union[str, "os.PathLike[str]", Mapping[Any, Any], Sequence[Any], Any]
 
-# A file; or a table with a row for each trial: a mapping of columns, a DataFrame, or an IntervalSet of pynapple.
-Trials = Union[str, "os.PathLike[str]", Mapping[str, Any], Any]
 
-_PYNAPPLE_NAMES = {"start": "start_time", "end": "stop_time"}
-
-# The options that only binned activity has.
-_OF_BINS = ("source_bin", "values", "axes")
-
-
-def session_file(
-        session: Session, folder: Path, given: Optional[Mapping[str, object]] = None, units: Optional[Mapping[str, Any]] = None) -> Path:
+def session_file(session: Session, folder: Path, given: Optional[Mapping[str, Any]] = None, units: Any = None, trials: Any = None) -> Path:
     """The file of a session, which is saved in ``folder`` if it is in memory.
 
-    ``given``: the reading options of the caller, which are None if they are not given. ``units``: columns that describe the units.
+    ``given``: the reading options of the caller, which are None if they are not given. ``units``: a table that describes the units.
+    ``trials``: the separate table of trials, if there is one.
     """
-    file = folder / "session.h5"
-    given = given or {}
-    keys = None  # lists and arrays do not name their units
-    if _is_grouped_series(session):
-        series = cast(Any, session)
-        session = series.to_frame(series.name or "value")
-    if isinstance(session, (str, os.PathLike)):
-        file = Path(session)
-    elif hasattr(session, "session_start_time"):
-        file = _nwb_file(session, folder / "session.nwb")
-    elif hasattr(session, "to_csv") and getattr(session, "ndim", 0) == 2:
-        return _save_table(session, _for_each_spike(session, units), folder / "session.csv")
-    elif isinstance(session, Mapping) and _unit_column(session) and has_time_column(session):
-        return save_columns({**session, **_for_each_spike(session, units)}, folder / "session.csv")
-    elif hasattr(session, "time_support") and hasattr(session, "d"):
-        _save_frame(session, file)
-        keys = list(getattr(session, "columns", ())) or None
-        _state_meaning(file, "d", given, counts=bool(np.all(np.nan_to_num(session.d) % 1 == 0)))
-    elif not hasattr(session, "items") and (any(given.get(name) for name in _OF_BINS) or _has_matrices(session) or _is_binned(session)):
-        _save_array(session, file, given)
-    else:
-        trains = _spike_trains(session)
-        keys = list(trains) if hasattr(session, "items") else None
-        _save_units(trains, file)
-        if hasattr(session, "time_support"):
-            with h5py.File(file, "a") as target:
-                target["obs_intervals"] = np.column_stack([session.time_support.start, session.time_support.end])
-    if file != folder / "session.h5":
+    found = None if isinstance(session, (str, os.PathLike)) else _form(session)
+    if found is None or isinstance(found, Nwb):
         if units is not None:
             raise EntrainError("units: applies to spike times and arrays in memory; files describe their units themselves")
-        return file
-    columns = {} if units is None else dict(units.items()) if keys is None else joined(units, keys)
-    _describe_units({**_metadata(session), **columns}, file)
-    return file
+        return Path(session) if found is None else _nwb_file(found.content, folder / "session.nwb")  # type: ignore[arg-type]
+    given, described = given or {}, None if units is None else data.table("units", units)
+    if isinstance(found, Table) and _has_rows(found):
+        columns = labels.columns("session", found)
+        saved_tables.require_seconds("session", columns, given.get("time_unit"))
+        return saved_tables.save({**columns, **_for_each_row(columns, described)}, folder / "session.csv")
+    with h5py.File(folder / "session.h5", "w") as target:
+        if isinstance(found, Array) and binned.is_binned(found, given):
+            axis = binned.save(found, target, given, trials)
+            _describe_units(axis, axis.labels is not None, described, target)
+        else:
+            trains = found if isinstance(found, Table) else _listed_trains(found)
+            saved_tables.require_seconds("session", trains.columns, given.get("time_unit"))
+            _save_trains(trains, target)
+            names_units = isinstance(found, Table) or found.stated.meaning != "events" and found.axes[0].labels is not None
+            _describe_units(replace(trains.header, labels=data.vector("session", trains.columns)), names_units, described, target)
+    return folder / "session.h5"
 
 
-def _is_grouped_series(session: Any) -> bool:
-    """Whether it is a Series of numbers with several levels in its index, as ``groupby`` returns it."""
-    return hasattr(session, "to_frame") and getattr(getattr(session, "index", None), "nlevels", 1) > 1 and session.dtype != object
+def _form(session: Any) -> Union[Array, Table, Nwb]:
+    """A Series of numbers is a table, and a DataFrame whose columns are times is an array. One with lists of spikes has spike trains."""
+    found: Form = data.read("session", session)
+    if isinstance(found, Sparse) or isinstance(found, Table) and found.header.role == TIME:
+        return data.array("session", found)
+    if isinstance(found, Array) and not found.axes:
+        raise TypeError(f"session: takes a file, spike times, an array or a table, which this {type(session).__name__} is not")
+    if isinstance(found, Array) and len(found.axes) == 1 and found.axes[0].role != TIME and found.is_labelled and not data.is_nested(found):
+        return Table({found.name or "value": found}, found.axes[0])
+    if isinstance(found, Table) and "spike_times" in found.columns and data.is_nested(found.columns["spike_times"]):
+        return _trains_of_rows(found)
+    if isinstance(found, Table) and any(isinstance(label, tuple) for label in found.columns) and found.rows is not None:
+        raise EntrainError("session: its columns have several levels; move all but that of the units to the index, with stack()")
+    return found
 
 
-def _spike_trains(session: Any) -> Mapping[Any, Any]:
-    """The spike times of each unit, by its key or its position. A ``Ts`` of pynapple is one unit."""
-    if hasattr(session, "items"):
-        return dict(session.items())
-    return {0: session} if hasattr(session, "time_support") else dict(enumerate(session))
+def _has_rows(table: Table) -> bool:
+    """Whether it has a row for each spike or bin, and not the spike times of a unit under each key."""
+    return table.rows is not None or _unit_column(table.columns) is not None and has_time_column(table.columns)
 
 
-def _unit_column(table: Any) -> Optional[str]:
-    return next((name for name in table.keys() if re.fullmatch(r"(?i)(spike.?)?(unit|cluster|neuron|cell)s?.?(id)?", str(name))), None)
+def _unit_column(names: Iterable[Any]) -> Optional[str]:
+    return next((name for name in names if re.fullmatch(r"(?i)(spike.?)?(unit|cluster|neuron|cell)s?.?(id)?", str(name))), None)
 
 
 def has_time_column(names: Iterable[Any]) -> bool:
@@ -90,98 +77,19 @@ def has_time_column(names: Iterable[Any]) -> bool:
     return any(re.search(r"(?i)time|^(t|bin|frame)(_?(index|id|number|start|cent(er|re)))?$", str(name)) for name in names)
 
 
-def _for_each_spike(table: Any, units: Optional[Mapping[str, Any]]) -> Mapping[str, Any]:
-    """The attributes of units, as columns for a table with a row for each spike."""
+def _for_each_row(columns: Mapping[Any, Array], units: Optional[Table]) -> Mapping[str, Array]:
+    """The attributes of units, as columns for a table with a row for each spike or bin."""
     if units is None:
         return {}
-    column = _unit_column(table)
+    column = _unit_column(columns)
     if column is None:
         raise EntrainError("units: can only be joined to a table with a column unit, and a row for each spike or bin")
-    ids, rows = np.unique(np.asarray(table[column]), return_inverse=True)
-    described = joined({"id" if name == column else name: values for name, values in units.items()}, ids.tolist())
+    ids, rows = np.unique(saved_tables.stored_column(columns[column]), return_inverse=True)
+    renamed = {"id" if name == column else name: values for name, values in units.columns.items()}
+    described = unit_tables.joined(replace(units, columns=renamed), ids.tolist())
     if any(len(values) != len(ids) for values in described.values()):
         raise EntrainError(f"units: must have a column id, or a row for each of the {len(ids)} units in the order of their ids")
-    return {name: _column(values)[rows] for name, values in described.items() if name not in ("id", "unit_id")}
-
-
-def _has_matrices(session: Any) -> bool:
-    """Whether it lists a matrix of numbers for each trial. Spike times may come as single rows or columns."""
-    is_list = isinstance(session, (list, tuple)) or isinstance(session, np.ndarray) and session.dtype == object and session.ndim == 1
-    return is_list and all(getattr(each, "ndim", 0) == 2 for each in session) and any(min(each.shape) > 1 for each in session)
-
-
-def _save_array(session: Any, file: Path, given: Mapping[str, object]) -> None:
-    """Saves binned activity. Matrices stay a list, as in a MATLAB file; of its axes, only that of the trials is documented."""
-    is_list = _has_matrices(session)
-    if not is_list and np.ndim(session) == 2 and not any(given.get(name) for name in (*_OF_BINS, "sampling_rate")):
-        raise EntrainError(
-            "session: source_bin: must be given if the array is binned activity; if its rows are unsorted spike times, pass list(array)")
-    with h5py.File(file, "w") as target:
-        if is_list:
-            trials = [target.create_dataset(f"#refs#/{i}", data=np.asarray(matrix, dtype=float)).ref for i, matrix in enumerate(session)]
-            target.create_dataset("activity", data=trials, dtype=h5py.ref_dtype)
-        else:
-            target["activity"] = np.asarray(session, dtype=float)
-    counts = all(np.asarray(part).dtype.kind in "biu" for part in session)
-    _state_meaning(file, "activity", given, counts, "trial,," if is_list else None)
-
-
-def _state_meaning(file: Path, name: str, given: Mapping[str, object], counts: bool, axes: Optional[str] = None) -> None:
-    """Attaches to an array the order of axes that this package documents, and whether it has counts, unless the caller says it."""
-    with h5py.File(file, "a") as target:
-        if not given.get("axes"):
-            target[name].attrs["axes"] = axes or ("time,unit" if target[name].ndim == 2 else "trial,time,unit")
-        if counts and not given.get("values"):
-            target[name].attrs["unit"] = "counts"
-
-
-def _is_binned(session: Any) -> bool:
-    """Whether it is an array, but not one with a row of ascending spike times for each unit."""
-    if not isinstance(session, np.ndarray) or session.dtype == object or session.ndim < 2:
-        return False
-    return session.ndim > 2 or session.dtype == bool or bool((np.diff(session.astype(float), axis=1) < 0).any())
-
-
-def trials_file(trials: Trials, folder: Path) -> str:
-    """The file of a table of trials, which is saved in ``folder`` if it is in memory."""
-    if isinstance(trials, (str, os.PathLike)):
-        return os.fspath(trials)
-    table = trials.as_dataframe() if hasattr(trials, "as_dataframe") else trials
-    renamed = {name: other for name, other in _PYNAPPLE_NAMES.items() if other not in table.keys()}
-    return str(save_columns({renamed.get(name, name): table[name] for name in table.keys()}, folder / "trials.csv"))
-
-
-def stimulations_file(stimulations: Trials, folder: Path) -> str:
-    """The file of a table of stimulations, which is saved in ``folder`` if it is in memory. There, times may be numbers of seconds."""
-    if isinstance(stimulations, (str, os.PathLike)):
-        return os.fspath(stimulations)
-    columns = {name: cells_of(stimulations[name]) for name in stimulations.keys()}
-    for name in {"from", "to"} & set(columns):
-        columns[name] = [arguments.time(cell) for cell in columns[name]]
-    if "units" in columns:
-        columns["units"] = [", ".join(map(str, cell)) if np.ndim(cell) else cell for cell in columns["units"]]
-    return str(save_columns(columns, folder / "stimulations.csv"))
-
-
-def cells_of(column: Iterable[Any]) -> List[Any]:
-    """The cells of a column, with an empty text for each missing value: None, NaN, and ``NA`` and ``NaT`` of pandas."""
-    pandas = sys.modules.get("pandas")
-    na, nat = getattr(pandas, "NA", None), getattr(pandas, "NaT", None)
-    return [
-        "" if cell is None or cell is na or cell is nat or isinstance(cell, (float, np.floating)) and cell != cell else cell
-        for cell in column]
-
-
-def save_columns(table: Mapping[str, Any], file: Path) -> Path:
-    columns = {name: cells_of(cells) for name, cells in table.items()}
-    if len({len(cells) for cells in columns.values()}) > 1:
-        lengths = ", ".join(f"{name} ({len(cells)})" for name, cells in columns.items())
-        raise EntrainError(f"{file.stem}: all columns must be equally long; they are {lengths}")
-    with file.open("w", encoding="utf-8-sig", newline="") as target:
-        rows = csv.writer(target)
-        rows.writerow(columns)
-        rows.writerows(zip(*columns.values()))
-    return file
+    return {name: replace(values, axes=(Axis(),)).taken(rows) for name, values in described.items() if name not in ("id", "unit_id")}
 
 
 def _nwb_file(nwb: Any, file: Path) -> Path:
@@ -198,65 +106,93 @@ def _nwb_file(nwb: Any, file: Path) -> Path:
     return file
 
 
-def _save_units(units: Mapping[Any, Any], file: Path) -> Path:
-    try:
-        times = [np.asarray(getattr(spikes, "t", spikes), dtype=float) for spikes in units.values()]
-    except ValueError:
-        raise EntrainError(
-            "session: must have one array of spike times for each unit; give spikes by trial as a DataFrame with the columns trial, unit "
-            "and spike_time") from None
-    with h5py.File(file, "w") as target:
-        target["spike_times"] = np.concatenate(times) if times else np.empty(0)
-        target["spike_clusters"] = np.repeat(_save_ids(list(units), target), [len(spikes) for spikes in times])
-    return file
+def is_from(session: Session, nwb: Any) -> bool:
+    """Whether a session is this NWBFile, or the file from which it was read."""
+    if isinstance(session, (str, os.PathLike)):
+        return bool(nwb.container_source) and Path(session).resolve() == Path(nwb.container_source).resolve()
+    found = None if session is None else data.read("session", session)
+    return isinstance(found, Nwb) and found.content is nwb or isinstance(found, (Array, Table)) and found.stated.origin is nwb
 
 
-def _save_table(table: Any, added: Mapping[str, Any], file: Path) -> Path:
-    """Saves a DataFrame with further columns. Its index is a column if it has a name, or if it has times."""
-    table = table.assign(**added) if added else table
-    named = any(name is not None for name in table.index.names)
-    table.to_csv(file, index=named or table.index.dtype.kind == "f", index_label=None if named else "time")
-    return file
+def _listed_trains(found: Array) -> Table:
+    """The spike times of each unit, by its label or its position. A ``Ts`` of pynapple is one unit."""
+    if found.stated.meaning == "events":
+        return Table({0: found}, stated=found.stated)
+    if len(found.axes) == 1 and len(found) > 0 and not data.is_nested(found):
+        raise EntrainError("session: is one vector; give the spike times of a single unit as [times], or its counts with source_bin")
+    labels.require_distinct("session", found.axes[0])
+    if data.is_nested(found):
+        parts = [data.array("session", each) for each in found.values]
+    else:
+        parts = [replace(found.taken([row]), axes=(Axis(), Axis())) for row in range(len(found))]
+    return Table(dict(zip(found.axes[0].keys or range(len(parts)), parts)), header=found.axes[0])
 
 
-def _metadata(session: Any) -> Mapping[str, Any]:
-    """The metadata of pynapple, without the rate, which the command computes in the windows of the trials."""
-    return {name: session.get_info(name) for name in getattr(session, "metadata_columns", ()) if name not in ("id", "rate")}
+def _trains_of_rows(table: Table) -> Table:
+    """A table with a row for each unit, as NWB has it. Its other columns of single values describe the units."""
+    columns = labels.columns("session", table)
+    if "obs_intervals" in columns or "is_good_trials" in columns:
+        raise EntrainError("session: this table of units says when they were observed; give their NWBFile, and choose with keep_units")
+    trains = columns.pop("spike_times")
+    ids = next((columns.pop(name) for name in labels.ID_COLUMNS if name in columns), trains.axes[0].labels)
+    metadata = {name: column for name, column in columns.items() if not data.is_nested(column)}
+    listed = _listed_trains(replace(trains, axes=(Axis("id", ids, metadata),)))
+    return replace(listed, stated=table.stated)
 
 
-def _save_frame(frame: Any, file: Path) -> None:
-    """Saves binned activity of pynapple, whose times are the centres of the bins."""
-    with h5py.File(file, "w") as target:
-        target["bin_centers"], target["d"] = np.asarray(frame.t), np.asarray(frame.d, dtype=float)
-        target["start"], target["end"] = np.asarray(frame.time_support.start), np.asarray(frame.time_support.end)
-        if hasattr(frame, "columns"):
-            _save_ids(list(frame.columns), target)
+def _save_trains(trains: Table, target: h5py.File) -> None:
+    """A masked element is no spike."""
+    times = []
+    for spikes in trains.columns.values():
+        if spikes.values.dtype.kind not in "iuf" or not spikes.axes or spikes.values.size != max(spikes.values.shape):
+            raise EntrainError(
+                "session: must have one array of spike times for each unit; give spikes by trial as a DataFrame with the columns trial, "
+                "unit and spike_time")
+        if spikes.unit not in ("", "s") or any(axis.role == TIME for axis in spikes.axes):
+            raise EntrainError(
+                "session: must have only the times of the spikes of each unit; give binned activity as one array or table of all units, "
+                "and of a series with a value for each spike only its times")
+        times.append(spikes.values.astype(float).reshape(-1) if spikes.mask is None else spikes.values[~spikes.mask].astype(float))
+    target["spike_times"] = np.concatenate(times) if times else np.empty(0)
+    target["spike_clusters"] = np.repeat(_ids(list(trains.columns)), [len(spikes) for spikes in times])
+    observed_s = _observed_s(trains)
+    if observed_s is not None:
+        target["obs_intervals"] = observed_s
 
 
-def _save_ids(keys: Sequence[Any], target: Any) -> np.ndarray:
-    """Saves and returns the ids of units: their keys if these are different integers, and otherwise their indices, beside the keys."""
-    named = len(set(keys)) < len(keys) or not all(isinstance(key, (int, np.integer)) for key in keys)
-    numbers = np.arange(len(keys)) if named else np.array(keys, dtype=np.int64)
-    target["units/id"] = numbers
-    if named:
-        target["units/name"] = _column(keys)
-    return numbers
+def _observed_s(trains: Table) -> Optional[np.ndarray]:
+    """The time support of a group. By default, a ``Ts`` has that from its first spike to its last one, which says nothing."""
+    if trains.stated.observed_s is not None:
+        return trains.stated.observed_s
+    supports = [(each.stated.observed_s, each.values) for each in trains.columns.values() if each.stated.observed_s is not None]
+    stated = [own for own, times in supports if len(times) > 1 and own.tolist() != [[times[0], times[-1]]]]
+    if stated and not all(np.array_equal(own, stated[0]) for own in stated):
+        raise EntrainError("session: its units differ in their time support; restrict them to one, or give the NWBFile")
+    return stated[0] if stated else None
 
 
-def _describe_units(columns: Mapping[str, Any], file: Path) -> None:
-    with h5py.File(file, "a") as target:
-        count = len(target["units/id"]) if "spike_times" in target else None
-        for name, values in columns.items():
-            if count is not None and len(values) != count:
-                raise EntrainError(f"units: column {name} has {len(values)} values: must have one for each of the {count} units")
-            if name == "id" and "spike_times" in target:  # the spikes refer to the ids that are there
-                name = "given_id"
-            target.pop(f"units/{name}", None)
-            target[f"units/{name}"] = _column(values)
+def _ids(keys: Sequence[Any]) -> np.ndarray:
+    """The ids of units: their keys if these are different integers, and otherwise their indices."""
+    return np.arange(len(keys)) if _are_names(keys) else np.fromiter(keys, np.int64)
 
 
-def _column(values: Iterable[Any]) -> Any:
-    """Numbers as they are, and everything else as texts. A missing value is NaN among numbers, and empty among texts."""
-    cells = cells_of(values)
-    numbers = np.asarray([np.nan if isinstance(cell, str) and not cell else cell for cell in cells])
-    return numbers if numbers.dtype.kind in "biuf" else np.array([str(cell) for cell in cells], dtype=h5py.string_dtype())
+def _are_names(keys: Sequence[Any]) -> bool:
+    return len(set(keys)) < len(keys) or not all(isinstance(key, (int, np.integer)) for key in keys)
+
+
+def _describe_units(axis: Axis, names_units: bool, units: Optional[Table], target: h5py.File) -> None:
+    """Saves the labels of the units, their metadata, and the table of the user. The command computes the rate in the windows."""
+    keys = axis.keys
+    columns: Dict[Any, Array] = {name: column for name, column in axis.coordinates.items() if name not in ("id", "rate")}
+    if keys:
+        columns = {**({"name": data.vector("session", keys)} if _are_names(keys) else {}), **columns}
+    if units is not None:
+        columns.update(unit_tables.joined(units, keys) if names_units else unit_tables.in_their_order(units))
+    if "spike_times" in target and "id" in columns:  # the spikes refer to the ids that are there
+        columns["given_id"] = columns.pop("id")
+    if keys and "id" not in columns:
+        target["units/id"] = _ids(keys)
+    for name, column in columns.items():
+        if keys and len(column) != len(keys):
+            raise EntrainError(f"units: column {name} has {len(column)} values: must have one for each of the {len(keys)} units")
+        target[f"units/{name}"] = saved_tables.stored_column(column)

@@ -1,34 +1,159 @@
 """Saves the signals that calls take in place of files."""
 
-import numbers
 import os
+from dataclasses import replace
 from pathlib import Path
-from typing import Any, List, Mapping, Optional
+from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 import numpy as np
 
-from . import arguments, command, sessions
+from . import arguments, command, data, labels, saved_tables
+from .errors import EntrainError
+from .forms import TIME, TRIAL, UNIT, Array, Form, Table, role, words
+
+_ANGLES = ("radians", "degrees")
+_KINDS = ("smooth", "held", "intervals", "events")
+
+# Returns the seconds that are added to the times of an NWBFile.
+Offset = Callable[[Any], float]
 
 
 def saved(given: Any, folder: Path) -> Optional[List[str]]:
     """The values of the option ``signals``, with a file in the folder for each signal that is in memory."""
+    return options(given, None, folder, lambda _: 0)["signals"]
+
+
+def options(given: Any, kinds: Any, folder: Path, offset_s: Offset) -> Dict[str, Optional[List[str]]]:
+    """The options ``signals`` and ``signal_kind`` of a conversion. The ``kinds`` of the user replace those that the objects state."""
+    listed = [f"{name}={kind}" for name, kind in kinds.items()] if isinstance(kinds, Mapping) else command.texts("signal_kind", kinds or ())
     if not isinstance(given, Mapping):
-        return None if given is None else command.texts("signals", given)
-    return [f"{name}={_source(signal, folder / f'signal-{number}')}" for number, (name, signal) in enumerate(given.items(), 1)]
+        return {"signals": None if given is None else command.texts("signals", given), "signal_kind": listed or None}
+    named = {each.rpartition("=")[0].strip() for text in listed for each in text.split(",")}
+    sources = []
+    for number, (name, signal) in enumerate(given.items(), 1):
+        source, kind = _source(f"signals {name}", signal, folder / f"signal-{number}", offset_s)
+        sources.append(f"{name}={source}")
+        if kind and str(name) not in named:
+            listed.append(f"{name}={kind}")
+    return {"signals": sources, "signal_kind": listed or None}
 
 
-def _source(signal: Any, stem: Path) -> str:
+def _source(name: str, signal: Any, stem: Path, offset_s: Offset) -> Tuple[str, str]:
+    """A signal as the command names it, and the kind that it states."""
+    has_width = isinstance(signal, tuple) and len(signal) == 2 and not data.is_single(signal[0]) and data.is_single(signal[1])
+    signal, width = (signal[0], f"@{arguments.time(signal[1], name)}") if has_width else (signal, "")
     if isinstance(signal, (str, os.PathLike)):
-        return os.fspath(signal)
-    if isinstance(signal, tuple) and len(signal) == 2 and np.ndim(signal[0]) > 0 and isinstance(signal[1], (numbers.Real, str)):
-        return f"{_source(signal[0], stem)}@{arguments.time(signal[1])}"
-    if hasattr(signal, "time_support"):  # a Ts, Tsd or TsdFrame of pynapple
-        arrays = {name: np.asarray(getattr(signal, name)) for name in ("t", "d") if hasattr(signal, name)}
-        if hasattr(signal, "columns"):
-            arrays["columns"] = np.array(list(map(str, signal.columns)))
-        np.savez(stem.with_suffix(".npz"), **arrays)
-        return str(stem.with_suffix(".npz"))
-    if hasattr(signal, "columns") or isinstance(signal, Mapping):
-        return str(sessions.save_columns(signal, stem.with_suffix(".csv")))
-    np.save(stem.with_suffix(".npy"), np.ascontiguousarray(arguments.array("signals", signal), float))
+        return os.fspath(signal), ""
+    found = data.read(name, signal)
+    if isinstance(found, Table) and (found.rows is None or not width and _has_times(name, found)):
+        columns = _columns(name, found, offset_s)
+        values = [column for label, column in columns.items() if not role(label) and label != "session"]
+        return f"{saved_tables.save(columns, stem.with_suffix('.csv'))}{width}", _kind(name, found, values)
+    array = data.array(name, found)
+    if isinstance(found, Table) and not width:
+        raise EntrainError(f"{name}: a table needs its times in a column or an index called time, or start_time and stop_time")
+    if not array.axes:
+        raise TypeError(f"{name}: takes a column of the trials, a file, a table or an array, not a single value")
+    return _of_array(name, array, stem, width, offset_s) + width, _kind(name, array, [array])
+
+
+def _has_times(name: str, table: Table) -> bool:
+    return any(role(label) == TIME for label in saved_tables.with_limits(labels.columns(name, table)))
+
+
+def _kind(name: str, found: Form, values: List[Array]) -> str:
+    meaning = found.stated.meaning if isinstance(found, (Array, Table)) else ""
+    units = {each.unit for each in values}
+    if meaning in ("held", "intervals", "events") or units.isdisjoint(_ANGLES):
+        return meaning if meaning in _KINDS else ""
+    if len(units) > 1:
+        raise EntrainError(f"{name}: has angles beside values in another unit; give each of them as a signal of its own")
+    return units.pop()
+
+
+def _columns(name: str, table: Table, offset_s: Offset) -> Dict[Any, Array]:
+    """Those of a table, with the levels of its index that say when and in which trial. A group of times has a kind for each member."""
+    if table.stated.meaning == "events":
+        times = [each.values for each in table.columns.values()]
+        kinds = np.repeat([f"member {key}" for key in table.columns], list(map(len, times)))
+        return {TIME: data.array(name, np.concatenate(times)), "kind": data.array(name, kinds)}
+    columns = saved_tables.with_limits(labels.columns(name, table))
+    has_own_times = any(role(label) == TIME for label in saved_tables.with_limits(table.columns))
+    for label in set(table.rows.columns() if table.rows else ()) - set(table.columns):
+        if not (role(label) == TRIAL or label == "session" or role(label) == TIME and not has_own_times):
+            del columns[label]
+    if table.rows is not None and TIME in columns and TIME not in table.columns:
+        table.rows.times_s(name)
+    for label, column in columns.items():
+        if data.is_nested(column):
+            raise EntrainError(f"{name}: its column {label} has lists; give a DataFrame with only the times and the values that are inputs")
+        if table.stated.origin is not None and label in ("start_time", "stop_time", "timestamp"):
+            columns[label] = replace(column, values=column.values + offset_s(table.stated.origin))
+    return columns
+
+
+def _of_array(name: str, array: Array, stem: Path, width: str, offset_s: Offset) -> str:
+    """Its axes are (time), (time, channels), (trials, time) or (trials, time, channels), unless their names say something else."""
+    if len(array.axes) == 1 and array.axes[0].role != TIME:
+        return _of_vector(name, array, stem, width)
+    has_trials = len(array.axes) > 2 or any(axis.role == TRIAL for axis in array.axes)
+    expected = (TRIAL, TIME, UNIT)[not has_trials:][:len(array.axes)]
+    found = labels.roles(name, _with_channels(array), expected)
+    array = array.transposed([found.index(each) for each in expected])
+    array, times_s = labels.in_order_of_time(name, array, expected.index(TIME))
+    rows = array.axes[expected.index(TIME)]
+    if times_s is not None and width and not rows.counts_from_zero:
+        raise EntrainError(f"{name}: has its own times, so give it without the time between its rows")
+    if times_s is None and not rows.counts_from_zero:
+        raise EntrainError(f"{name}: its rows {labels.listed(rows.keys)} do not count from 0; give it their times, on an axis called time")
+    channels = array.axes[-1] if expected[-1] == UNIT else None
+    names = [] if channels is None or not channels.is_labelled or channels.counts_from_zero else list(map(str, channels.keys))
+    if has_trials:
+        return _of_trials(name, array, None if width else times_s, names, stem)
+    content = {"d": array.numbers(name).astype(float), **({"columns": data.vector(name, names).values.astype(str)} if names else {})}
+    if times_s is not None and not width:
+        content["t"] = times_s + (0 if array.stated.origin is None else offset_s(array.stated.origin))
+    np.savez(stem.with_suffix(".npz"), **content)
+    return str(stem.with_suffix(".npz"))
+
+
+def _with_channels(array: Array) -> Array:
+    """An axis with any other name than those of time and trials has the channels."""
+    axes = (replace(axis, name=UNIT) if axis.name and axis.role not in (TIME, TRIAL) else axis for axis in array.axes)
+    return replace(array, axes=tuple(axes))
+
+
+def _of_vector(name: str, vector: Array, stem: Path, width: str) -> str:
+    """The times of events, or with a ``width`` the values of bins. The index of a Series must not be one of times."""
+    index = vector.axes[0]
+    are_times = vector.unit == "s" or TIME in words(vector.name)
+    if not index.counts_from_zero and (width or not are_times and index.role not in (TRIAL, UNIT)):
+        raise EntrainError(
+            f"{name}: its index {labels.listed(index.keys)} does not say what it is; if it has times, call it time with rename_axis(), and "
+            "otherwise give its to_numpy()")
+    if not width and vector.unit not in ("", "s") or width and vector.stated.meaning == "events":
+        raise EntrainError(f"{name}: give the times of events alone, and values with their times or with the time between them")
+    if are_times and not width:
+        vector = replace(vector, axes=(replace(index, labels=None),))
+        return str(saved_tables.save({vector.name if vector.name.startswith("time_") else TIME: vector}, stem.with_suffix(".csv")))
+    np.save(stem.with_suffix(".npy"), vector.numbers(name).astype(float))
     return str(stem.with_suffix(".npy"))
+
+
+def _of_trials(name: str, array: Array, times_s: Optional[np.ndarray], channels: List[str], stem: Path) -> str:
+    """With times, it becomes a table, whose trials the command finds by their labels. Without, it has the bins of each window."""
+    trials, rows = array.axes[:2]
+    values = array.numbers(name).astype(float)
+    if times_s is None or rows.counts_from_zero:
+        if labels.is_shuffled(trials):
+            raise EntrainError(f"{name}: its trials have the order {labels.listed(trials.keys)}; sort them as in the table of trials")
+        np.savez(stem.with_suffix(".npz"), d=values, **({"columns": data.vector(name, channels).values.astype(str)} if channels else {}))
+        return str(stem.with_suffix(".npz"))
+    if trials.labels is None:
+        raise EntrainError(f"{name}: has times, so its trials need labels, as in the column trial of the table of trials")
+    values = values.reshape(len(array) * len(times_s), -1)
+    columns = {
+        TRIAL: np.repeat(trials.labels.values, len(times_s)),
+        rows.name if rows.name.startswith("time_from_") else TIME: np.tile(times_s, len(array)),
+        **dict(zip(channels or map(str, range(1, 1 + values.shape[1])), values.T))}
+    return str(saved_tables.save(data.table(name, columns).columns, stem.with_suffix(".csv")))

@@ -3,10 +3,8 @@
 Most use the stored fits of earlier releases, so that nothing has to be fitted. Those of pynapple use a stand-in unless it is installed.
 """
 
-import importlib.util
 import sys
 import tempfile
-import types
 import unittest
 import warnings
 import zipfile
@@ -17,31 +15,12 @@ from unittest import mock
 import h5py
 import numpy as np
 import pandas as pd
+from libraries import pynapple
 
 import entrain_client as entrain
 
 STORED = Path(__file__).resolve().parents[2] / "training/src/test/resources/releases"
 SILENCING: Dict[str, Any] = {"silence": "area == 'A'", "during_s": (0.05, 0.15)}
-
-
-class WithMetadata(Dict[int, Any]):
-    """Stands in for the classes of pynapple, as far as the client and these tests use them."""
-
-    def __init__(self, members: Any = (), metadata: Any = (), **attributes: Any) -> None:
-        super().__init__(members)
-        self.get_info, self.metadata_columns = dict(metadata).__getitem__, list(metadata)
-        vars(self).update(attributes)
-
-    def as_dataframe(self) -> pd.DataFrame:
-        limits = {name: vars(self)[name] for name in ("start", "end")}
-        return pd.DataFrame({**limits, **{name: self.get_info(name) for name in self.metadata_columns}})
-
-
-STAND_IN = types.SimpleNamespace(
-    IntervalSet=lambda start, end, metadata: WithMetadata((), metadata, start=start, end=end),
-    Ts=lambda t, time_support: types.SimpleNamespace(t=t),
-    TsGroup=lambda members, time_support, metadata: WithMetadata(members, metadata, time_support=time_support),
-    TsdFrame=lambda t, d, metadata, **others: WithMetadata((), metadata, t=t, d=d, **others))
 
 
 class StoredFits(unittest.TestCase):
@@ -141,8 +120,8 @@ class PerturbedSpikesTest(StoredFits):
 class SameCodeTest(StoredFits):
     def setUp(self) -> None:
         super().setUp()
-        if importlib.util.find_spec("pynapple") is None:
-            sys.modules["pynapple"] = STAND_IN  # type: ignore[assignment]
+        if "pynapple" not in sys.modules:
+            sys.modules["pynapple"] = pynapple
             self.addCleanup(sys.modules.pop, "pynapple")
 
     def test_gives_recorded_and_simulated_trials_of_pooled_sessions_the_same_columns(self) -> None:

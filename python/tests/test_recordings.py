@@ -3,7 +3,6 @@
 import contextlib
 import io
 import tempfile
-import types
 import unittest
 from pathlib import Path
 from typing import Any
@@ -11,10 +10,12 @@ from unittest import mock
 
 import numpy as np
 import pandas as pd
+from libraries import NWBFile, pynapple
 
 import entrain_client as entrain
 from entrain_client.progress import Progress
-from entrain_client.sessions import session_file, stimulations_file, trials_file
+from entrain_client.saved_tables import periods_file, trials_file
+from entrain_client.sessions import session_file
 from entrain_client.tables import read_table
 
 TRIALS = 20
@@ -98,28 +99,23 @@ class RecordingsTest(unittest.TestCase):
     def test_takes_lists_names_and_objects_with_times(self) -> None:
         spikes = list(session().values())
         expected = self.convert(spikes).rates_hz
-        names = self.convert({f"unit {number}": types.SimpleNamespace(t=times) for number, times in enumerate(spikes)})
+        names = self.convert({f"unit {number}": pynapple.Ts(times) for number, times in enumerate(spikes)})
         np.testing.assert_array_equal(names.rates_hz, expected)
         self.assertEqual(names.neurons.name[3], "unit 3")
 
     def test_takes_the_time_support_and_the_metadata_of_a_group(self) -> None:
         spikes = session()
-        group = types.SimpleNamespace(
-            items=spikes.items,
-            time_support=types.SimpleNamespace(start=[0, 15], end=[5, 20]),
-            metadata_columns=["rate", "area"],
-            get_info=lambda name: ["=M1"] * len(spikes),
-        )
+        members = {unit: pynapple.Ts(times) for unit, times in spikes.items()}
+        group = pynapple.TsGroup(members, time_support=pynapple.IntervalSet([0, 15], [5, 20]), metadata={"area": ["=M1"] * len(spikes)})
         recording = self.convert(group)
         self.assertEqual(np.flatnonzero(np.isnan(recording.trials.task)).tolist(), list(range(5, 15)))
         self.assertEqual(recording.neurons.area[0], "=M1")
 
-    def frame(self, columns: "list[Any]") -> types.SimpleNamespace:
+    def frame(self, columns: "list[Any]", begin_s: float = -0.007) -> Any:
         """What ``count(0.02)`` of pynapple returns for the session, in a time support that begins at -0.007 s."""
         edges = np.arange(50 * TRIALS + 1) * 0.02 - 0.007
         counts = np.column_stack([np.histogram(times, edges)[0] for times in session().values()])
-        support = types.SimpleNamespace(start=edges[:1], end=edges[-1:])
-        return types.SimpleNamespace(t=edges[:-1] + 0.01, d=counts, columns=columns, time_support=support)
+        return pynapple.TsdFrame(edges[:-1] + 0.01, counts, columns=columns, time_support=pynapple.IntervalSet(begin_s, edges[-1]))
 
     def test_takes_the_columns_of_a_frame_as_ids_or_names(self) -> None:
         self.assertEqual(self.convert(self.frame(list(session())), values="counts").unit_ids.tolist(), list(session()))
@@ -134,14 +130,14 @@ class RecordingsTest(unittest.TestCase):
     def test_takes_the_times_of_a_restricted_frame_as_centres(self) -> None:
         frame, window = self.frame(list(session())), "13ms:413ms"
         expected = self.convert(frame, window, values="counts").rates_hz
-        frame.time_support.start = np.array([-0.001])
+        frame = self.frame(list(session()), -0.001)
         np.testing.assert_array_equal(self.convert(frame, window, values="counts").rates_hz, expected)
         np.savez(self.folder / "saved.npz", type=["TsdFrame"], t=frame.t, d=frame.d, start=[-0.001], end=frame.time_support.end)
         np.testing.assert_array_equal(self.convert(self.folder / "saved.npz", window).rates_hz, expected)
 
     def test_takes_one_series_of_times_as_one_unit(self) -> None:
         times = session()[100]
-        series = types.SimpleNamespace(t=times, time_support=types.SimpleNamespace(start=[0], end=[TRIALS]))
+        series = pynapple.Ts(times, time_support=pynapple.IntervalSet(0, TRIALS))
         np.testing.assert_array_equal(self.convert(series).rates_hz, self.convert([times]).rates_hz)
 
     def test_takes_every_missing_value_of_pandas_as_an_empty_cell(self) -> None:
@@ -155,7 +151,8 @@ class RecordingsTest(unittest.TestCase):
             self.assertEqual(recording.neurons.area.tolist(), ["A", ""] * 5)
             np.testing.assert_array_equal(recording.neurons.layer, [np.nan, 5] * 5)
         stimulations = {"name": ["a", "b"], "from": [0.1, np.nan], "to": [pd.NaT, 0.2], "intensity": [pd.NA, 2]}
-        self.assertEqual(Path(stimulations_file(stimulations, self.folder)).read_text().splitlines()[1:], ["a,0.1s,,", "b,,0.2s,2"])
+        file = periods_file("stimulations", stimulations, self.folder)
+        self.assertEqual(Path(file).read_text().splitlines()[1:], ["a,0.1s,,", "b,,0.2s,2"])
 
     def test_reads_rows_of_unsorted_spike_times(self) -> None:
         times = np.random.default_rng(1).integers(0, 1000 * TRIALS, (10, 300)) / 1000
@@ -190,12 +187,12 @@ class RecordingsTest(unittest.TestCase):
         self.assertEqual(read_table(self.folder / "table.csv").area.tolist(), ["=2+2", "'M1"])
 
     def test_takes_tables_that_become_data_frames(self) -> None:
-        intervals = types.SimpleNamespace(as_dataframe=lambda: {"start": TABLE["start_time"], "end": TABLE["stop_time"]})
+        intervals = pynapple.IntervalSet(TABLE["start_time"], TABLE["stop_time"])
         lines = Path(trials_file(intervals, self.folder)).read_text(encoding="utf-8-sig").splitlines()
-        self.assertEqual(lines[:2], ["start_time,stop_time", "0,0.5"])
+        self.assertEqual(lines[:2], ["start_time,stop_time", "0.0,0.5"])
 
     def test_uses_the_file_of_an_unchanged_nwb_object(self) -> None:
-        nwb = types.SimpleNamespace(session_start_time=0, container_source="/data/session.nwb", modified=False)
+        nwb = NWBFile(container_source="/data/session.nwb", modified=False)
         self.assertEqual(session_file(nwb, self.folder), Path("/data/session.nwb"))
 
     def test_fits_a_network_and_perturbs_it(self) -> None:

@@ -3,12 +3,12 @@
 import tempfile
 import unittest
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import h5py
 import numpy as np
 import pandas as pd
+from libraries import pynapple
 
 import entrain_client as entrain
 
@@ -38,11 +38,10 @@ class SignalsTest(unittest.TestCase):
         np.testing.assert_allclose(self.values((HAND, 0.01)), self.values(pd.DataFrame({"time": TIMES_S, "x": HAND})), atol=1e-6)
 
     def test_reads_the_objects_of_pynapple(self) -> None:
-        """Their attributes stand in for them."""
         expected = self.values((HAND, 0.01))
-        for values in (dict(d=HAND), dict(d=HAND[:, None], columns=pd.Index(["x"]))):
-            np.testing.assert_allclose(self.values(SimpleNamespace(time_support=None, t=TIMES_S, **values)), expected, atol=1e-6)
-        self.assertEqual(self.values(SimpleNamespace(time_support=None, t=np.arange(TRIALS) + 0.5)).sum(), TRIALS)
+        for series in (pynapple.Tsd(TIMES_S, HAND), pynapple.TsdFrame(TIMES_S, HAND[:, None], columns=["x"])):
+            np.testing.assert_allclose(self.values(series), expected, atol=1e-6)
+        self.assertEqual(self.values(pynapple.Ts(np.arange(TRIALS) + 0.5)).sum(), TRIALS)
 
     def test_asks_what_another_movement_would_do(self) -> None:
         study = entrain.cross_validate(self.folder / "study", self.convert((HAND, 0.01)), seed=1)

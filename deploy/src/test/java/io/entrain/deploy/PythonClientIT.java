@@ -130,6 +130,12 @@ class PythonClientIT {
   }
 
   @Test
+  void shouldHandOnWhatEachTypeOfDataStates() throws IOException, InterruptedException {
+    String withLibraries = Interpreter.with("brian2", "h5py", "pandas", "scipy");
+    assertThat(run(Map.of(), withLibraries, TESTS.resolve("test_data.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
   void shouldTellIdsFromIndices() throws IOException, InterruptedException {
     assertThat(run(Map.of(), python, TESTS.resolve("test_selection.py").toString())).endsWith("OK\n");
   }

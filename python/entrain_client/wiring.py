@@ -1,0 +1,121 @@
+"""Turns matrices and tables of synapses into the arrays of a file that the command reads."""
+
+from typing import Any, Callable, Dict, Mapping, Optional, Sequence, Tuple
+
+import numpy as np
+
+from . import data, labels, over_time, saved_tables
+from .errors import EntrainError
+from .forms import UNIT, Array, Axis, Sparse, Table, words
+
+_PRE = {"pre", "presynaptic", "from", "source", "src", "sender"}
+_POST = {"post", "postsynaptic", "to", "target", "receiver"}
+
+# Returns the ids of the neurons, and the number of feed-forward neurons.
+Ids = Callable[[], Tuple[np.ndarray, int]]
+
+
+def arrays(name: str, given: Any, ids: Ids, known: Optional[np.ndarray]) -> Mapping[str, np.ndarray]:
+    """``ids`` is called only if the synapses name neurons by them. ``known``: the ids, if they are known without asking the command."""
+    found = data.read(name, given)
+    if isinstance(found, Sparse):
+        return _matrix(found.rows, found.columns, None if found.values.dtype == bool else found.values, found.shape)
+    is_series = isinstance(found, Array) and len(found.axes) == 1 and bool(found.axes[0].coordinates)
+    if is_series or isinstance(found, Table) and _is_list(found):
+        return _of_table(name, saved_tables.columns_of(name, found), ids)
+    return _of_matrix(name, data.array(name, found), ids, known)
+
+
+def _end(name: object) -> str:
+    """Which end of a synapse an axis or a column names, if any."""
+    named = set(words(name))
+    return "" if bool(named & _PRE) == bool(named & _POST) else "pre" if named & _PRE else "post"
+
+
+def _is_list(table: Table) -> bool:
+    """Whether it has a row for each synapse. The columns of a matrix are neurons, which its rows are, too."""
+    if table.rows is None or table.rows.coordinates:
+        return True
+    has_names = any(isinstance(label, str) for label in table.columns)
+    has_end = any(_end(label) for label in table.columns) and not _end(table.header.name)
+    return has_names and (has_end or not table.rows.is_labelled)
+
+
+def _of_table(name: str, columns: Mapping[Any, Array], ids: Ids) -> Mapping[str, np.ndarray]:
+    """All columns are handed on, so that the command accounts for each."""
+    for column in columns.values():
+        if column.unit:
+            over_time.numbers(name, column)
+    stored = {str(label): saved_tables.stored_column(column) for label, column in columns.items()}
+    stored = {label: values.astype(float) if values.dtype == bool else values for label, values in stored.items()}
+    if not {"post_id", "pre_id", "weight_ms"} <= set(stored):
+        return stored
+    post, pre, weights = (stored.pop(label) for label in ("post_id", "pre_id", "weight_ms"))
+    return {**stored, **_by_ids(name, post, pre, weights, *ids())}
+
+
+def _of_matrix(name: str, matrix: Array, ids: Ids, known: Optional[np.ndarray]) -> Mapping[str, np.ndarray]:
+    if len(matrix.axes) != 2:
+        raise EntrainError(f"{name}: has the shape {matrix.values.shape}: must be a matrix, with a row for each postsynaptic neuron")
+    ends = [_end(axis.name) for axis in matrix.axes]
+    if ends[0] == ends[1] and (ends[0] or any(axis.name and axis.role != UNIT for axis in matrix.axes)):
+        raise EntrainError(f"{name}: its axes are called {' and '.join(repr(axis.name) for axis in matrix.axes)}; call them post and pre")
+    matrix = matrix.transposed((1, 0)) if ends[0] == "pre" or ends[1] == "post" else matrix
+    values = over_time.numbers(name, matrix)
+    # A mask leaves out synapses, and so does the NaN with which pivot fills a table.
+    absent = np.isnan(values) if any(ends) else np.zeros(values.shape, bool) if matrix.mask is None else matrix.mask
+    post, pre = np.nonzero((values != 0) & ~absent)
+    weights = None if matrix.values.dtype == bool else values[post, pre]
+    if not matrix.is_labelled:
+        return _matrix(post, pre, weights, values.shape)
+    keys = [_keys(name, axis, size) for axis, size in zip(matrix.axes, values.shape)]
+    by_ids = any(axis.name.endswith("_id") or axis.name in labels.ID_COLUMNS for axis in matrix.axes)
+    first = None if by_ids else _first_number(name, keys, any(ends), known)
+    if first is None:
+        return _by_ids(name, keys[0][post], keys[1][pre], weights, *ids())
+    shape = [len(each) for each in keys]
+    is_complete = all(labels.are_among(each, range(first, first + len(each))) for each in keys)
+    rows, columns = (each.astype(int)[chosen] - first for each, chosen in zip(keys, (post, pre)))
+    order = np.lexsort((columns, rows))
+    found = _matrix(rows[order], columns[order], None if weights is None else weights[order], shape)
+    # pivot leaves out neurons without synapses, so its shape may not be that of the network.
+    return found if is_complete and (shape[0] == shape[1] or not any(ends)) else _without_shape(found)
+
+
+def _keys(name: str, axis: Axis, size: int) -> np.ndarray:
+    labels.require_distinct(name, axis)
+    return np.arange(size) if axis.labels is None else axis.labels.values
+
+
+def _first_number(name: str, keys: Sequence[np.ndarray], named: bool, ids: Optional[np.ndarray]) -> Optional[int]:
+    """Whether the labels of a matrix count its neurons from 0 or from 1; None if they are ids.
+
+    ``named``: whether the axes are called like the columns of a table, in which neurons count from 1.
+    """
+    used = set(map(labels.key, keys[0])) | set(map(labels.key, keys[1]))
+    are_ids = ids is not None and labels.are_among(used, ids)
+    if not all(label.isdecimal() for label in used):
+        return None
+    first, last = min(1, *map(int, used)), max(map(int, used))
+    if not (last - first < len(ids) if ids is not None and named else named or last - first + 1 == len(used)):
+        return None
+    if ids is not None and are_ids and any(labels.key(ids[int(label) - first]) != label for label in used):
+        raise EntrainError(
+            f"{name}: its labels may be the ids of the neurons, or their numbers; label it with the ids, on axes called post_id and pre_id")
+    return first
+
+
+def _matrix(post: np.ndarray, pre: np.ndarray, weights: Optional[np.ndarray], shape: Sequence[int]) -> Dict[str, np.ndarray]:
+    known = {} if weights is None else {"weight": weights}
+    return {"from": pre + 1, "to": post + 1, "shape": np.fromiter(shape, int), **known}
+
+
+def _without_shape(found: Mapping[str, np.ndarray]) -> Mapping[str, np.ndarray]:
+    return {label: values for label, values in found.items() if label != "shape"}
+
+
+def _by_ids(name: str, post: Any, pre: Any, weights: Optional[np.ndarray], ids: np.ndarray, inputs: int) -> Mapping[str, np.ndarray]:
+    known = [*ids.tolist(), *(f"input {number}" for number in range(inputs))]
+    refusal = f"{name}: the network has no neurons with the ids"
+    rows, columns = (np.fromiter(labels.positions(each, known, refusal), int) for each in (post, pre))
+    return _matrix(rows, columns, weights, (len(ids), len(known) if columns.max(initial=0) >= len(ids) else len(ids)))
