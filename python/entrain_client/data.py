@@ -48,8 +48,8 @@ def read(name: str, given: Any) -> Form:
     if isinstance(given, _LISTS):
         return vector(name, given)
     raise TypeError(
-        f"{name}: takes no {_type_name(type(given))}; give its numbers as a plain array of NumPy, a value with a unit as a text such as "
-        "'50 ms', or data with labels as an object of pandas or xarray")
+        f"{name}: takes no {_type_name(type(given))}; give a plain array of NumPy in the units of this argument, a single value with a "
+        "unit as a text such as '50 ms', or data with labels as an object of pandas or xarray")
 
 
 def array(name: str, given: Any) -> Array:
@@ -121,15 +121,19 @@ def parameter(name: str, given: Any) -> Any:
     """The value of a parameter in the types of JSON. A quantity becomes a text, or the ``values`` and the ``unit`` of a cell model."""
     if given is None or isinstance(given, (str, int, float)):
         return given
+    if isinstance(given, os.PathLike):
+        return os.fspath(given)
     if isinstance(given, (list, tuple)):
         return [parameter(name, each) for each in given]
     if isinstance(given, Mapping):
-        return {key: parameter(f"{name}.{key}", each) for key, each in given.items()}
+        return {key: parameter(name, each) for key, each in given.items()}
     found = array(name, given)
     if found.is_labelled or found.mask is not None:
         raise EntrainError(f"{name}: a parameter has no labels and no missing values; give a plain array in the order of the network")
+    if found.values.dtype.kind not in "biuf" and not all(isinstance(each, str) for each in found.values.flat):
+        raise TypeError(f"{name}: takes real numbers, texts, arrays, and lists or dictionaries of these, not {type(given).__name__}")
     if not found.unit:
-        return os.fspath(given) if isinstance(given, os.PathLike) else found.values.tolist()
+        return found.values.tolist()
     unit, factor = WRITTEN_UNITS.get(found.unit, (found.unit, 1))
     scaled = [float(f"{each:.12g}") for each in (factor * found.values).flat]
     return {"values": scaled, "unit": unit} if found.axes else f"{scaled[0]:.12g} {unit}"
@@ -387,7 +391,7 @@ def _spike_monitor(name: str, given: Any) -> Table:
 
 def _synapses(name: str, given: Any) -> Sparse:
     post, pre = given._ends()
-    return Sparse(post, pre, given.data, given.shape)
+    return Sparse(post, pre, given.data, given.shape, oriented=True)
 
 
 # The known types, beside single values, lists and mappings. A class is read as its nearest base class in this list or in the next one.

@@ -152,12 +152,13 @@ class Table:
 
 @dataclass(frozen=True, eq=False)
 class Sparse:
-    """The stored elements of a matrix."""
+    """The stored elements of a matrix. ``oriented``: whether its type says that the rows are postsynaptic neurons."""
 
     rows: np.ndarray
     columns: np.ndarray
     values: np.ndarray
     shape: Tuple[int, int]
+    oriented: bool = False
 
 
 @dataclass(frozen=True, eq=False)

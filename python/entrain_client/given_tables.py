@@ -109,7 +109,8 @@ def _contents(options: Dict[str, Any], network: Path) -> Dict[str, Mapping[str, 
         table = over_time.numbers(name, array)
         contents[name] = {"table": table.swapaxes(-1, -2) if time_last and name in _OVER_TIME and table.ndim > 1 else table}
     for name in set(_WIRINGS).intersection(in_memory):
-        contents[name] = wiring.arrays(name, options[name], _network_ids(name, options, network, known), known.ids)
+        chosen = bool(options.get(f"{name}_columns"))
+        contents[name] = wiring.arrays(name, options[name], _network_ids(name, options, network, known), known.ids, chosen)
     return contents
 
 

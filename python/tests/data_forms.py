@@ -228,10 +228,11 @@ def wiring(random: Generator) -> Groups:
             labelled(random, weights, post_id=IDS, pre_id=IDS)],
         [
             weights * brian2.second, labelled(random, weights, here=None, there=None), matrices[0].rename_axis(index="pre", columns="from"),
-            pd.DataFrame(weights, IDS + 1, IDS + 1), by_ids.assign(delay=pd.Timedelta(1, "ms"))])
+            pd.DataFrame(weights, IDS + 1, IDS + 1), synapses.assign(weight=pd.Timedelta(1, "ms"))])
     plain, with_mask = masked(random, weights)
     yield Group(np.nan_to_num(plain), [with_mask])
     yield Group(weights != 0, [sparse.astype(bool), mixed(random, matrices[1] != 0)])
+    yield Group(by_ids.assign(delay_ms=1.5), [by_ids.assign(delay=pd.Timedelta(1500, "us"))])
     synapses["delay"] = 1.5
     yield Group(synapses.to_dict("list"), [*tables(random, synapses), synapses.set_index(["pre", "post"])])
 

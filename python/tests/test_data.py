@@ -1,6 +1,6 @@
 """Each argument that takes data hands the engine the same for each of its forms, or refuses it. No engine is started.
 
-The tests need pandas, SciPy and Brian2. They use xarray, pynapple, PyNWB and quantities if these are installed.
+The tests need pandas, SciPy, Matplotlib and Brian2. They use xarray, pynapple, PyNWB and quantities if these are installed.
 """
 
 import ast
@@ -171,7 +171,8 @@ def activity(stored: h5py.Dataset) -> Dict[str, Any]:
 
 def comparable(arrays: Dict[str, Any]) -> Dict[str, Any]:
     """Without the orders that mean nothing: those of synapses, and of units that have ids."""
-    if "from" in arrays and "shape" in arrays:
+    if "from" in arrays and "to" in arrays:
+        arrays = {"shape": (N, N), **{name: each for name, each in arrays.items() if name != "oriented"}}
         order = np.lexsort((arrays["from"], arrays["to"]))
         arrays = {name: each if name == "shape" else each[order] for name, each in arrays.items()}
     if "units/id" in arrays:

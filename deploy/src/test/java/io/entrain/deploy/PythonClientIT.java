@@ -131,7 +131,7 @@ class PythonClientIT {
 
   @Test
   void shouldHandOnWhatEachTypeOfDataStates() throws IOException, InterruptedException {
-    String withLibraries = Interpreter.with("brian2", "h5py", "pandas", "scipy");
+    String withLibraries = Interpreter.with("brian2", "h5py", "matplotlib", "pandas", "scipy");
     assertThat(run(Map.of(), withLibraries, TESTS.resolve("test_data.py").toString())).endsWith("OK\n");
   }
 
