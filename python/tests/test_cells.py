@@ -61,7 +61,7 @@ class CellEquations(unittest.TestCase):
         class Quantity(np.ndarray):
             units = "pA"
 
-        with self.assertRaisesRegex(TypeError, "stimulus: takes numbers without a unit"):
+        with self.assertRaisesRegex(TypeError, "stimulus: takes no .*Quantity; .* in the units of this argument"):
             entrain.open(self.folder / "network", cell_model=leaky(), **SMALL).init(stimulus=np.ones(N).view(Quantity))
 
     def test_should_take_an_array_with_a_value_for_each_neuron(self) -> None:
