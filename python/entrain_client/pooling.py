@@ -78,7 +78,7 @@ def table_file(table: Any, folder: Path, given: Mapping[str, object]) -> str:
             columns["trials"][row] = _kept(Path(trials), folder, f"trials{row + 1}")
     if not any(columns.get("units", ())):
         columns.pop("units", None)
-    return _kept(Path(trials_file(columns, folder)), folder, "sessions")
+    return saved_tables.save(data.table("sessions", columns).columns, folder / "sessions.csv").absolute().as_posix()
 
 
 def _cells(column: Array) -> List[Any]:

@@ -174,7 +174,7 @@ def comparable(arrays: Dict[str, Any]) -> Dict[str, Any]:
     if "from" in arrays and "to" in arrays:
         arrays = {"shape": (N, N), **{name: each for name, each in arrays.items() if name != "oriented"}}
         order = np.lexsort((arrays["from"], arrays["to"]))
-        arrays = {name: each if name == "shape" else each[order] for name, each in arrays.items()}
+        arrays = {name: each if name == "shape" else np.asarray(each)[order] for name, each in arrays.items()}
     if "units/id" in arrays:
         order = np.argsort(arrays["units/id"])
         arrays = {name: each[..., order] if name.startswith("units/") or name == "activity" else each for name, each in arrays.items()}
