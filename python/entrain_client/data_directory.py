@@ -20,7 +20,7 @@ from .checkpoints import Checkpoint
 from .command import EntrainError
 from .given_tables import saved_perturbation, saved_sources
 from .messages import folder_for_arguments
-from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, PerturbOptions, TestOptions, Time, Wiring
+from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, PerturbOptions, TestOptions, Texts, Time, Wiring
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
@@ -108,7 +108,8 @@ class Experiment:
 
         ``wiring``, ``static_wiring``: the plastic and the static synapses: a file; an array or a sparse matrix ``matrix[post, pre]`` of
         weights in ms, or of Booleans for the default weights; a table with the columns ``from``, ``to`` and ``weight``, in which neurons
-        count from 1; or :class:`Synapses`.
+        count from 1; or :class:`Synapses`. A matrix with labels is read by them, and by the names of its axes, such as ``pre`` and
+        ``post``. Masked elements are no synapses.
 
         ``neuron_map``: for each neuron, the column that it learns, or -1. ``sigma``: a number, or one for each column. ``excitatory``,
         ``train_only``, ``hold_out_neurons``: a filter expression, a Boolean mask, ids or indices. Other options are those of
@@ -128,11 +129,17 @@ class Experiment:
         wiring: Wiring = None,
         static_wiring: Wiring = None,
         restore: Optional[Checkpoint] = None,
+        wiring_columns: Texts = None,
+        wiring_axes: Optional[str] = None,
+        static_wiring_columns: Texts = None,
+        static_wiring_axes: Optional[str] = None,
     ) -> "Experiment":
         """Makes a network with other weights in a new ``directory``, and returns it. This network stays as it is.
 
         ``wiring``, ``static_wiring``: the plastic and the static weights, in any form that :meth:`init` takes. What is not given is kept,
         as are the weights from feed-forward neurons unless the matrix has their columns. ``restore``: the checkpoint with these weights.
+        ``wiring_columns``, ``static_wiring_columns``: the columns of a table that are read. ``wiring_axes``, ``static_wiring_axes``:
+        ``"post,pre"`` or ``"pre,post"``, the rows and the columns of a matrix that does not name them.
 
         The new network can be simulated, perturbed and trained further. It has no checkpoint, score or verdict of this one. The same
         call opens it again; other weights need another directory.
@@ -140,7 +147,9 @@ class Experiment:
         >>> weights = network.plastic_synapses().to_matrix()
         >>> halved = network.rewire("halved", wiring=weights / 2)
         """
-        given = {"wiring": wiring, "static_wiring": static_wiring, "restore": restore}
+        given = dict(
+            wiring=wiring, wiring_columns=wiring_columns, wiring_axes=wiring_axes, static_wiring=static_wiring,
+            static_wiring_columns=static_wiring_columns, static_wiring_axes=static_wiring_axes, restore=restore)
         with folder_for_arguments() as folder, saved_sources(Path(folder), given, self._ready()) as passed:
             command.run("rewire", self.directory, os.fspath(directory), *command.options(passed))
         return Experiment(directory)

@@ -359,9 +359,10 @@ class FittedNetwork(Experiment):
 def inspect(session: Session, *, source_bin: Optional[Time] = None, **options: "Unpack[InspectOptions]") -> Record:
     """Says what a recording contains, and what each part of it is read as.
 
-    ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple or
-    an NWBFile; or binned activity as a long or wide DataFrame, a TsdFrame, an array (time, units) or (trials, time, units), or a list with
-    an array for each trial. ``source_bin``: the width of the bins of such an array. An array of integers has spike counts; one of floats
+    ``session``: a file or folder; spike times in s as a mapping ``{unit: times}``, a list of arrays, a DataFrame, a TsGroup of pynapple, a
+    SpikeMonitor of Brian2 or an NWBFile; or binned activity as a long or wide DataFrame, a TsdFrame, a DataArray of xarray, an array (time,
+    units) or (trials, time, units), or a list with an array for each trial. Masked bins were not observed.
+    ``source_bin``: the width of the bins of such an array. An array of integers has spike counts; one of floats
     needs ``values``. ``time_unit``: that of spike times and trials, ``"s"`` or ``"ms"``. ``dataset``: the array, table or columns to read,
     if there are several. Other options, such as ``values="rates"`` or ``axes="unit,time"``, are those of ``entrain inspect``.
 
@@ -400,7 +401,7 @@ def convert(
     DataFrame, a mapping of columns or an IntervalSet, with ``start_time`` and perhaps ``stop_time``, events and conditions. ``units``, for
     sessions in memory: a DataFrame or a mapping of columns, such as ``area``, with a row for each unit. If the session names
     its units, the rows are joined to them by a column ``id`` or ``unit_id``, or else by the index; a table with neither is taken in its
-    order.
+    order. If it does not name them, a table that seems to have been sorted is refused.
 
     A list of any of these pools several sessions; ``trials`` and ``units`` are then lists, too, or one table of trials has a column
     ``session``, from 1 for sessions in memory. ``simultaneous``: says that they are the parts of one session instead, such as probes.
@@ -420,8 +421,9 @@ def convert(
     ``from`` and ``to``, and perhaps ``direction`` (``"excite"`` or ``"inhibit"``) and ``intensity``.
 
     ``signals``: inputs that differ between trials, as ``{name: signal}``. A signal is a column of the trials, a file, a table with a column
-    ``time``, a Ts, Tsd or TsdFrame, a vector with the times of events, an array (trials, bins, channels), or a pair of an array and the
-    time between its rows.
+    ``time`` or with ``start_time`` and ``stop_time``, a Series or a DataArray with times as its labels, an object of pynapple, a TimeSeries
+    or TimeIntervals of PyNWB, a vector with the times of events, an array (trials, bins, channels), or a pair of an array and the time
+    between its rows. ``signal_kind``: ``{name: kind}``, such as ``{"reward": "events"}``, for signals that do not state their kind.
 
     >>> entrain.convert("session.nwb", "session.h5", align="cue", window=(-0.5, 2), by="side", folds=5)
     120 neurons, 2 conditions, 125 bins from -0.5 s (session.h5)
@@ -433,6 +435,12 @@ def convert(
     if sessions is not None and (session is not None or units is not None):
         raise EntrainError("session, units: must be None with a table of sessions; its columns source and units take their place")
     passed: Dict[str, object] = {**options, "simultaneous": simultaneous, "blocks": blocks}
+
+    def offset_s(nwb: Any) -> float:
+        """A signal moves with the spikes of its file, unless the trials are from that file, too."""
+        moves = clock_offset is not None and trials is not None and is_from(session, nwb) and not is_from(trials, nwb)
+        return (arguments.seconds(clock_offset) or 0) if moves else 0
+
     with folder_for_arguments() as folder:
         times = {"bin": bin, "source_bin": source_bin, "clock_offset": clock_offset, "smooth": smooth}
         given: Dict[str, object] = {name: arguments.time(each, name) for name, each in times.items()}
@@ -441,9 +449,7 @@ def convert(
             passed, window=arguments.window(window), trials=None if trials is None else trials_file(trials, Path(folder), reading),
             sessions=None if sessions is None else pooling.table_file(sessions, Path(folder), reading),
             stimulations=None if stimulations is None else periods_file("stimulations", stimulations, Path(folder)),
-            **signal_options(
-                signals, passed.get("signal_kind"), Path(folder),
-                lambda nwb: (arguments.seconds(clock_offset) or 0) if clock_offset is not None and is_from(session, nwb) else 0))
+            **signal_options(signals, passed.get("signal_kind"), Path(folder), offset_s))
         files = [session_file(session, Path(folder), given, units, trials)] if sessions is None else []
         with command.holding():
             (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))

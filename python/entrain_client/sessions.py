@@ -107,7 +107,7 @@ def _nwb_file(nwb: Any, file: Path) -> Path:
 
 
 def is_from(session: Session, nwb: Any) -> bool:
-    """Whether a session is this NWBFile, or the file from which it was read."""
+    """Whether a session or a table is this NWBFile, a part of it, or the file from which it was read."""
     if isinstance(session, (str, os.PathLike)):
         return bool(nwb.container_source) and Path(session).resolve() == Path(nwb.container_source).resolve()
     found = None if session is None else data.read("session", session)

@@ -58,6 +58,14 @@ class SourcesTest(WithNetworks):
             np.testing.assert_array_equal(network.static_synapses().to_matrix(sparse=True).toarray(), weights)
         np.testing.assert_array_equal(network.static_synapses().toarray(), weights)
 
+    def test_should_read_a_matrix_by_its_labels_and_the_names_of_its_axes(self) -> None:
+        weights = self.weights()
+        weights[5] = weights[:, 7] = 0
+        post, pre = np.nonzero(weights)
+        pivoted = pd.DataFrame({"pre": pre + 1, "post": post + 1, "weight": weights[post, pre]}).pivot(index="pre", columns="post")
+        network = self.network(wiring=pd.DataFrame(weights).iloc[::-1], static_wiring=pivoted["weight"])
+        np.testing.assert_array_equal((network.plastic_synapses().to_matrix(), network.static_synapses().to_matrix()), (weights, weights))
+
     def test_should_take_the_synapses_of_another_network(self) -> None:
         first = self.network()
         first.train(2).wait()

@@ -10,7 +10,7 @@ from unittest import mock
 
 import numpy as np
 import pandas as pd
-from libraries import NWBFile, pynapple
+from libraries import NWBFile, pynapple, xarray
 
 import entrain_client as entrain
 from entrain_client.progress import Progress
@@ -181,6 +181,16 @@ class RecordingsTest(unittest.TestCase):
         expected_hz = 100 * counts.reshape(TRIALS, 100, 3)[:, :50].mean(axis=(0, 1))
         np.testing.assert_allclose(recording.rates_hz[0].mean(axis=0), expected_hz, rtol=1e-5)
         self.assertEqual(recording.neurons.area.tolist(), ["A", "A", "B"])
+
+    def test_reads_an_array_by_its_labels_and_leaves_out_what_is_masked(self) -> None:
+        counts = np.random.default_rng(1).poisson([0.2, 0.6, 1.0], (TRIALS, 25, 3))
+        labels = {"unit": [7, 5, 9], "time": 0.02 * np.arange(25), "area": ("unit", ["A", "B", "C"])}
+        recording = self.convert(xarray.DataArray(counts.T, labels, ("unit", "time", "trial")))
+        np.testing.assert_allclose(recording.rates_hz[0], 50 * counts.mean(axis=0), rtol=1e-5)
+        self.assertEqual((recording.unit_ids.tolist(), recording.neurons.area.tolist()), ([7, 5, 9], ["A", "B", "C"]))
+        masked = np.ma.array(counts)
+        masked[::2, 20:] = np.ma.masked
+        np.testing.assert_allclose(self.convert(masked, source_bin=0.02).rates_hz[0], 50 * masked.mean(axis=0), rtol=1e-5)
 
     def test_reads_texts_that_were_kept_from_becoming_formulas(self) -> None:
         (self.folder / "table.csv").write_text("area\n'=2+2\n'M1\n")
