@@ -2,14 +2,14 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, Optional
+from typing import Any, Dict, List, Mapping, Optional, Tuple
 
 import h5py
 import numpy as np
 
 from . import arguments, data, labels, saved_tables
 from .errors import EntrainError
-from .forms import TIME, TRIAL, UNIT, Array, Axis, role, words
+from .forms import TIME, TRIAL, UNIT, Array, Axis, Table, role, words
 from .tables import read_table
 
 # The options that only binned activity has.
@@ -41,6 +41,10 @@ def save(found: Array, target: h5py.File, given: Mapping[str, Any], trials: Any)
     if parts:
         return _save_matrices(parts, target, given, trials)
     array = data.array("session", found)
+    if len(array.axes) == 1:
+        raise EntrainError(
+            "session: is one series of values; give the bins of a single unit as a table with the columns unit, time and count, and a Tsd "
+            "with the unit of each spike as its to_tsgroup()")
     order = _roles(array, given)
     if TRIAL in order:
         array = _in_order_of_trials(array, order.index(TRIAL), trials)
@@ -52,17 +56,18 @@ def save(found: Array, target: h5py.File, given: Mapping[str, Any], trials: Any)
         raise EntrainError(
             "session: source_bin: must be given if the array is binned activity; if its rows are unsorted spike times, pass list(array)")
     values = array.numbers("session").astype(float)
-    target["activity"] = values[:, None] if order == [TIME] else values
+    target["activity"] = values
     of_pynapple = array.stated.observed_s is not None
     are_counts = bool(np.all(np.nan_to_num(values) % 1 == 0)) if of_pynapple else array.values.dtype.kind in "biu"
-    _state(target["activity"], given, [TIME, UNIT] if order == [TIME] else order, array.unit or ("counts" if are_counts else ""))
+    _state(target["activity"], given, order, array.unit or ("counts" if are_counts else ""))
     return array.axes[order.index(UNIT)] if UNIT in order else Axis()
 
 
 def _roles(array: Array, given: Mapping[str, Any]) -> List[str]:
     """What each axis counts: as it is called, or as the option ``axes`` says, or as this package documents it."""
     if not given.get("axes"):
-        return labels.roles("session", array, {1: (TIME,), 2: (TIME, UNIT)}.get(len(array.axes), (TRIAL, TIME, UNIT)))
+        of_one_unit = len(array.axes) == 2 and any(axis.role == TRIAL for axis in array.axes)
+        return labels.roles("session", array, (TRIAL, TIME) if of_one_unit else (TRIAL, TIME, UNIT))
     order = [role(name) for name in str(given["axes"]).split(",")]
     if len(order) != len(array.axes) or any(axis.role not in ("", each) for axis, each in zip(array.axes, order)):
         found = ", ".join(axis.role or "unnamed" for axis in array.axes)
@@ -91,7 +96,7 @@ def _save_matrices(parts: List[Array], target: h5py.File, given: Mapping[str, An
     return Axis()
 
 
-def _save_times(array: Array, axis: int, target: h5py.File, given: Mapping[str, Any]) -> "tuple[Array, bool]":
+def _save_times(array: Array, axis: int, target: h5py.File, given: Mapping[str, Any]) -> Tuple[Array, bool]:
     """Returns the array in the order of time, and whether it has times. Those of pynapple are the centres of its bins."""
     array, times_s = labels.in_order_of_time("session", array, axis)
     rows = array.axes[axis]
@@ -107,7 +112,7 @@ def _save_times(array: Array, axis: int, target: h5py.File, given: Mapping[str, 
     return array, True
 
 
-def _table(trials: Any) -> Optional[Any]:
+def _table(trials: Any) -> Optional[Table]:
     return None if trials is None or isinstance(trials, (str, os.PathLike)) else data.table("trials", trials)
 
 
@@ -121,7 +126,7 @@ def _in_order_of_trials(array: Array, axis: int, trials: Any) -> Array:
     if own.labels is not None and table is not None:
         labels.require_distinct("session", own)
         columns = labels.columns("trials", table)
-        ids = next((columns[name] for name in (TRIAL, "trial_id", "id") if name in columns), table.rows and table.rows.labels)
+        ids = next((columns[name] for name in (TRIAL, "trial_id", "id") if name in columns), table.rows.labels if table.rows else None)
         if ids is not None and len(ids) == len(own.keys) and labels.are_among(own.keys, ids.cells()):
             return array.taken(labels.positions(ids.cells(), own.keys, "session"), axis)
     if trials is not None and labels.is_shuffled(own):
@@ -131,7 +136,7 @@ def _in_order_of_trials(array: Array, axis: int, trials: Any) -> Array:
     return array
 
 
-def _require_unsorted(table: Any) -> None:
+def _require_unsorted(table: Optional[Table]) -> None:
     for index in filter(labels.is_shuffled, [] if table is None else [column.axes[0] for column in table.columns.values() if column.axes]):
         raise EntrainError(
             f"trials: its rows have the order {labels.listed(index.keys)}, but the session does not name its trials; give its sort_index() "
@@ -141,7 +146,7 @@ def _require_unsorted(table: Any) -> None:
 def _require_documented_axes(array: Array, given: Mapping[str, Any], trials: Any) -> None:
     """Asks about an array (trials, time, units) if the longest trial has as many bins as it has units, and not as it has times."""
     bin_s = arguments.seconds(given.get("source_bin"))
-    if given.get("axes") or any(axis.role in (TIME, UNIT) for axis in array.axes) or array.axes[0].role not in ("", TRIAL) or not bin_s:
+    if given.get("axes") or not bin_s or [axis.role for axis in array.axes] not in (["", "", ""], [TRIAL, "", ""]):
         return
     longest_s = _longest_s(trials, given)
     _, rows, columns = array.values.shape

@@ -119,7 +119,7 @@ def _listed_trains(found: Array) -> Table:
     if found.stated.meaning == "events":
         return Table({0: found}, stated=found.stated)
     if len(found.axes) == 1 and len(found) > 0 and not data.is_nested(found):
-        raise EntrainError("session: is one vector; give the spike times of a single unit as [times], or its counts with source_bin")
+        raise EntrainError("session: is one vector; give the spike times of a single unit as [times]")
     labels.require_distinct("session", found.axes[0])
     if data.is_nested(found):
         parts = [data.array("session", each) for each in found.values]
@@ -144,7 +144,7 @@ def _save_trains(trains: Table, target: h5py.File) -> None:
     """A masked element is no spike."""
     times = []
     for spikes in trains.columns.values():
-        if spikes.values.dtype.kind not in "iuf" or not spikes.axes or spikes.values.size != max(spikes.values.shape):
+        if spikes.values.dtype.kind not in "iuf" or not spikes.axes or spikes.values.size > max(spikes.values.shape):
             raise EntrainError(
                 "session: must have one array of spike times for each unit; give spikes by trial as a DataFrame with the columns trial, "
                 "unit and spike_time")

@@ -84,8 +84,11 @@ def _columns(name: str, table: Table, offset_s: Offset) -> Dict[Any, Array]:
             del columns[label]
     if table.rows is not None and TIME in columns and TIME not in table.columns:
         table.rows.times_s(name)
+    columns.pop("timeseries", None)  # NWB lists there which series an interval concerns
     for label, column in columns.items():
-        if data.is_nested(column):
+        if label == "tags" and data.is_nested(column):
+            columns[label] = data.vector(name, (" ".join(map(str, tags)) for tags in column.values))
+        elif data.is_nested(column):
             raise EntrainError(f"{name}: its column {label} has lists; give a DataFrame with only the times and the values that are inputs")
         if table.stated.origin is not None and label in ("start_time", "stop_time", "timestamp"):
             columns[label] = replace(column, values=column.values + offset_s(table.stated.origin))

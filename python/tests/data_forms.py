@@ -106,9 +106,10 @@ def neurons(random: Generator) -> Groups:
     yield Group(
         entrain.by_index(chosen),
         [
-            *unlabelled(chosen), mask, mask.tolist(), xarray.DataArray(mask), mixed(random, by_ids), mixed(random, by_ids.rename_axis(None)),
-            labelled(random, mask, unit_id=IDS), entrain.by_id(ids), pd.Series(ids, name="unit_id"), pd.DataFrame({"id": ids}),
-            pd.DataFrame({"area": "A"}, pd.Index(ids, name="unit_id")), np.rec.fromarrays([ids], names="unit_id")],
+            *unlabelled(chosen), mask, mask.tolist(), xarray.DataArray(mask), mixed(random, by_ids),
+            mixed(random, by_ids.rename_axis(None)), labelled(random, mask, unit_id=IDS), entrain.by_id(ids),
+            pd.Series(ids, name="unit_id"), pd.DataFrame({"id": ids}), pd.DataFrame({"id": ids}).to_records(index=False),
+            pd.DataFrame({"area": "A"}, pd.Index(ids, name="unit_id"))],
         [masked(random, mask)[1], masked(random, chosen)[1], by_ids.astype("boolean").shift(), chosen * brian2.second])
 
 
@@ -174,7 +175,8 @@ def stimulus(random: Generator) -> Groups:
 def drive(random: Generator) -> Groups:
     values, chosen = random.random((ROWS, N)), entrain.by_index(np.arange(N))
     table = pd.DataFrame(values, columns=pd.Index(IDS, name="unit_id"))
-    forms = [mixed(random, table), mixed(random, table.T), table.rename_axis(columns=None), labelled(random, values, time=None, unit_id=IDS)]
+    forms = [
+        mixed(random, table), mixed(random, table.T), table.rename_axis(columns=None), labelled(random, values, time=None, unit_id=IDS)]
     yield Group((chosen, values), [*forms, *((chosen, each) for each in unlabelled(values))], [("10%", table), ("10%", 2 * brian2.amp)])
     yield Group((chosen, values), _with_times(random, values, IDS), plain_others={"during_s": (0, ROWS * STEP_S)})
     yield Group((chosen, values), [], _with_times(random, values, IDS), {"during_s": (0.1, 0.2)})
@@ -222,10 +224,10 @@ def wiring(random: Generator) -> Groups:
     yield Group(
         weights,
         [
-            *unlabelled(weights), *(mixed(random, each) for each in matrices + named), mixed(random, by_ids), by_ids.to_records(index=False),
-            sparse, sparse.tocsc(), sparse.todok(), sparse.tolil(), sparse.todia(), sparse.tobsr((2, 2)), scipy.sparse.coo_array(sparse),
-            entrain.Synapses(sparse.indptr, sparse.indices, sparse.data, N), labelled(random, weights, post=None, pre=None),
-            labelled(random, weights, post_id=IDS, pre_id=IDS)],
+            *unlabelled(weights), *(mixed(random, each) for each in matrices + named), mixed(random, by_ids), sparse,
+            by_ids.to_records(index=False), sparse.tocsc(), sparse.todok(), sparse.tolil(), sparse.todia(), sparse.tobsr((2, 2)),
+            scipy.sparse.coo_array(sparse), entrain.Synapses(sparse.indptr, sparse.indices, sparse.data, N),
+            labelled(random, weights, post=None, pre=None), labelled(random, weights, post_id=IDS, pre_id=IDS)],
         [
             weights * brian2.second, labelled(random, weights, here=None, there=None), matrices[0].rename_axis(index="pre", columns="from"),
             pd.DataFrame(weights, IDS + 1, IDS + 1), synapses.assign(weight=pd.Timedelta(1, "ms"))])
@@ -276,7 +278,8 @@ def _intervals(starts: np.ndarray, stops: np.ndarray) -> Any:
 def periods(random: Generator) -> Groups:
     table = pd.DataFrame({"name": ["a", "b", "c"], "from": random.integers(1, 9, 3) / 10, "intensity": random.random(3)})
     columns = table.to_dict("list")
-    yield Group(columns, [*tables(random, table), table.set_index("name"), *({**columns, "from": each} for each in durations(table["from"]))])
+    with_units = [{**columns, "from": each} for each in durations(table["from"])]
+    yield Group(columns, [*tables(random, table), table.set_index("name"), *with_units])
     yield _with_gaps(random, table, "from")
 
 
@@ -303,7 +306,8 @@ def session(random: Generator) -> Groups:
 
 def _binned_session(random: Generator) -> Groups:
     counts, others = random.poisson(2, (TRIALS, 50, N)), {"source_bin": STEP_S}
-    yield Group(counts, [*unlabelled(counts)[2:], counts.tolist(), labelled(random, counts, trial=None, time=None, unit=None)], others=others)
+    named = labelled(random, counts, trial=None, time=None, unit=None)
+    yield Group(counts, [*unlabelled(counts)[2:], counts.tolist(), named], others=others)
     plain, with_mask = masked(random, counts)
     yield Group(plain, [with_mask], others=others, plain_others={"values": "counts"})
     yield Group(list(plain), [list(with_mask)], [[pd.DataFrame(each, columns=IDS) for each in counts]], others, {"values": "counts"})
@@ -331,15 +335,16 @@ def units(random: Generator) -> Groups:
     counts = xarray.DataArray(np.ones((9, N), int), {"time": np.arange(9) / 10, "unit": IDS}, ("time", "unit"))
     yield Group(columns, forms, [indexed[1:]], {"session": counts})
     numbered = mixed(random, table.assign(id=range(N)))
-    for unnamed in ({"session": trains}, {"session": np.ones((50, N), int), "source_bin": STEP_S}):
+    without_names: List[Dict[str, Any]] = [{"session": trains}, {"session": np.ones((50, N), int), "source_bin": STEP_S}]
+    for unnamed in without_names:
         yield Group(columns, tables(random, table)[:2], [mixed(random, table), numbered, numbered.reset_index(drop=True)], unnamed)
         yield _with_gaps(random, table, "depth")._replace(others=unnamed)
 
 
 def sessions(random: Generator) -> Groups:
     sources = [dict(zip(IDS.tolist(), _trains(random))) for _ in range(2)]
-    columns = {"source": sources, "clock_offset": [0.5, 1.5], "depth": [random.random(N), None]}
-    depths = [mixed(random, pd.Series(columns["depth"][0], IDS)), None]  # type: ignore[index]
+    columns: Dict[str, Any] = {"source": sources, "clock_offset": [0.5, 1.5], "depth": [random.random(N), None]}
+    depths = [mixed(random, pd.Series(columns["depth"][0], IDS)), None]
     forms = [pd.DataFrame(columns), {**columns, "depth": depths}, *({**columns, "clock_offset": each} for each in durations([0.5, 1.5]))]
     yield Group(columns, forms, others={"session": None})
 
@@ -365,8 +370,8 @@ def _signals(random: Generator) -> Groups:
         [(series, 0.01), series.set_axis(range(5, 45)), series.set_axis(pd.to_datetime(times_s, unit="s")), values[:, 0] * brian2.volt])
     table = pd.DataFrame({"time": times_s, "x": values[:, 0], "y": values[:, 1]})
     yield Group(table.to_dict("list"), [
-        *tables(random, table), table.set_index("time"), table.rename_axis("frame"), labelled(random, values, time=times_s, axis=["x", "y"]),
-        pynapple.TsdFrame(times_s, values, columns=["x", "y"])])
+        *tables(random, table), table.set_index("time"), table.rename_axis("frame"),
+        labelled(random, values, time=times_s, axis=["x", "y"]), pynapple.TsdFrame(times_s, values, columns=["x", "y"])])
     plain, with_mask = masked(random, values[:, 0])
     yield Group({"time": times_s, "x": plain}, [{"time": times_s, "x": with_mask}, pd.Series(plain, times_s).astype("Float64")])
     yield Group((plain, 0.125), [(with_mask, each) for each in durations(0.125)], [(pd.Series(plain).dropna(), 0.125)])
@@ -381,7 +386,7 @@ def signals_of_a_recording(random: Generator) -> Groups:
     """Only a conversion gets their kinds."""
     yield from signals(random)
     times_s, values = 5 + np.arange(8) / 8, random.random(8)
-    table = {"time": times_s, "x": values}
+    table, limits = {"time": times_s, "x": values}, {"start_time": STARTS, "stop_time": STARTS + 1}
 
     def series(**stated: Any) -> Any:
         return pynwb.TimeSeries(**{"name": "x", "data": values, "timestamps": times_s, "unit": "n/a", **stated})
@@ -393,9 +398,11 @@ def signals_of_a_recording(random: Generator) -> Groups:
         ("degrees", table, series(unit="degrees")), ("events", {"time": times_s}, pynapple.Ts(times_s)),
         ("events", {"time": times_s, "kind": ["member 3"] * 2 + ["member 4"] * 6}, members),
         ("intervals", {"time": times_s, "x": [1, -1] * 4}, pynwb.misc.IntervalSeries(name="x", data=[1, -1] * 4, timestamps=times_s)),
-        ("intervals", {"start_time": STARTS, "stop_time": STARTS + 1}, pynapple.IntervalSet(STARTS, STARTS + 1), _intervals(STARTS, STARTS + 1)),
+        ("intervals", limits, pynapple.IntervalSet(STARTS, STARTS + 1), _intervals(STARTS, STARTS + 1)),
     ):
         yield Group({"x": plain}, [{"x": each} for each in same], plain_others={"signal_kind": {"x": kind}})
+    tagged = {**limits, "tags": ["light"] * TRIALS}
+    yield Group({"x": tagged}, [{"x": {**tagged, "tags": [["light"]] * TRIALS}}], [{"x": {**tagged, "levels": [[1, 2]] * TRIALS}}])
     yield Group({"x": table}, [{"x": series(continuity="step")}], others={"signal_kind": {"x": "smooth"}})
 
 

@@ -26,12 +26,12 @@ from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, Convertible, Unk
 import entrain_client as entrain
 from entrain_client import alignment, command, transfer
 
-SEED = int(os.environ.get("ENTRAIN_TEST_SEED", 1))
+SEED = 1
 PARAMETERS = dict(Ncells=N, LX=0, learn_every=1000 * STEP_S, stim_on=0, stim_off=1000 * STEP_S * ROWS)
 # Arguments that take more than texts, numbers and files, and yet no data. Further options go the way of those that other calls name.
 NO_DATA = {
-    "ax", "options", "settings", "connect.url", "request.body", "CrossValidation.compare.other", "CrossValidation.plot.effects",
-    "example_recording.window", "Training.throw.arguments"}
+    "ax", "options", "signal_kind", "settings", "connect.url", "request.body", "CrossValidation.compare.other",
+    "CrossValidation.plot.effects", "example_recording.window", "Training.throw.arguments"}
 # The control API has no field for signals.
 REFUSED = {"submit_test.signals", "submit_perturb.signals"}
 
@@ -69,7 +69,7 @@ def marked(mark: Callable[[Any], np.ndarray], given: Any) -> None:
 
 
 def scan(**given: Any) -> None:
-    network().scan(**({"silence": "10%"} if "during_s" in given else {}), **given)
+    network().scan(**({"silence": "10%", **given} if "during_s" in given else given))
 
 
 SESSION: Dict[str, Any] = {"session": {1: STARTS + 0.5}}
@@ -283,8 +283,9 @@ class OneWayInTest(unittest.TestCase):
         "recorded_trials", "results", "scan", "scan_figure", "spikes", "synapses", "tables"}
 
     def test_should_convert_arguments_only_in_the_module_data(self) -> None:
+        files = [file for file in Path(entrain.__file__).parent.glob("*.py") if file.stem not in ("data", *self.OF_RESULTS)]
         found = [
-            f"{file.name}:{node.lineno}" for file in Path(entrain.__file__).parent.glob("*.py") if file.stem not in ("data", *self.OF_RESULTS)
+            f"{file.name}:{node.lineno}" for file in files
             for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))) if isinstance(node, ast.Call) and self.converts(node)]
         self.assertEqual(found, [], "data.read takes the arguments; NumPy would drop their labels, masks and units")
 
