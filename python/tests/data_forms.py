@@ -401,7 +401,7 @@ def signals_of_a_recording(random: Generator) -> Groups:
         ("intervals", limits, pynapple.IntervalSet(STARTS, STARTS + 1), _intervals(STARTS, STARTS + 1)),
     ):
         yield Group({"x": plain}, [{"x": each} for each in same], plain_others={"signal_kind": {"x": kind}})
-    tagged = {**limits, "tags": ["light"] * TRIALS}
+    tagged: Dict[str, Any] = {**limits, "tags": ["light"] * TRIALS}
     yield Group({"x": tagged}, [{"x": {**tagged, "tags": [["light"]] * TRIALS}}], [{"x": {**tagged, "levels": [[1, 2]] * TRIALS}}])
     yield Group({"x": table}, [{"x": series(continuity="step")}], others={"signal_kind": {"x": "smooth"}})
 
