@@ -8,7 +8,7 @@ Texts = Union[str, Sequence[str], None]
 Neurons = Union[str, Iterable[Any], None]
 # Seconds, or a text with a unit such as "20ms".
 Time = Union[float, str]
-# A file, several files, a table, or an array. Anything that NumPy converts to an array will do.
+# A file, several files, a table, or an array, of a type that data.py knows.
 FileOrData = Union[File, Iterable[Any]]
 # The same, a sparse matrix, or the synapses of a network.
 Wiring = Any

@@ -36,7 +36,7 @@ class GeneratedInterfacesTest {
       Neurons = Union[str, Iterable[Any], None]
       # Seconds, or a text with a unit such as "20ms".
       Time = Union[float, str]
-      # A file, several files, a table, or an array. Anything that NumPy converts to an array will do.
+      # A file, several files, a table, or an array, of a type that data.py knows.
       FileOrData = Union[File, Iterable[Any]]
       # The same, a sparse matrix, or the synapses of a network.
       Wiring = Any
@@ -107,6 +107,7 @@ class GeneratedInterfacesTest {
       case "excitatory", "train_only", "hold_out_neurons", "record" -> "Neurons";
       case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map" -> "FileOrData";
       case "signals" -> "Union[Texts, Mapping[str, Any]]";
+      case "signal_kind" -> "Union[Texts, Mapping[str, str]]";
       case "sigma" -> "Union[float, FileOrData]";
       case "wiring", "static_wiring" -> "Wiring";
       case "record_every" -> "Optional[Time]";
