@@ -70,6 +70,8 @@ CASES = {
     "init": [
         Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="depth > 16", connect="from.depth != 3")),
         Case("plain", dict(wiring="synapses.csv", static_wiring="synapses.csv", stimulus="ramp.npy"), dict(stimulus=RAMPS[:, :1])),
+        Case("plain", dict(wiring="synapses.csv", wiring_columns="from,to", static_wiring="weights.npy", static_wiring_axes="pre,post")),
+        Case("plain", dict(wiring="weights.npy", wiring_axes="post,pre", static_wiring="synapses.csv", static_wiring_columns="from,to")),
         Case("plain", dict(targets="tables.h5", dataset="currents", time_axis="first", rows="0:9", itasks="2", train_only="depth < 20")),
         Case("plain", dict(
             rates="tables.h5", dataset="rates", time_axis="first", rows="2:11", neuron_map="tables.h5:/columns", sigma="0.3",
@@ -82,7 +84,7 @@ CASES = {
         Case(None, dict(fold=2, seed=1, set=EMBEDDING, nloops=4, ntrials=2, format="svg", connect="from.role == 'trained'")),
         Case(None, dict(
             dataset="rates", time_axis="first", rows="1:10", bin="20ms", seed=1, set=EMBEDDING + ", wpee = 0.5, X_bale = 0.4", nloops=100,
-            ntrials=10, static_wiring="synapses.csv")),
+            ntrials=10, static_wiring="synapses.npz", static_wiring_columns="weight=g", static_wiring_axes="pre,post")),
     ],
     "sweep": [Case("plain", dict(set="penlambda = 0.4, 0.8", seeds=2, nloops=2, ntrials=2, format="svg"))],
     "train": [
@@ -116,6 +118,8 @@ def write_inputs() -> None:
     with h5py.File("tables.h5", "w") as file:
         file.update(currents=random.random((2, 12, 32)), rates=WAVES + random.random((12, 32)), inputs=10 * random.random((12, 4)))
         file["columns"] = np.arange(32)[::-1]
+    np.save("weights.npy", 0.5 * np.eye(32, k=16))
+    np.savez("synapses.npz", g=np.pad(0.5 * np.eye(16, 32, k=16), ((0, 84), (0, 68))))
     Path("synapses.csv").write_text("from,to,weight\n" + "".join(f"{neuron % 16 + 1},{neuron + 17},0.5\n" for neuron in range(16)))
     np.save("ramps.npy", RAMPS)
     np.save("ramp.npy", RAMPS[:, :1])
