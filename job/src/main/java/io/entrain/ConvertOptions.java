@@ -67,6 +67,12 @@ public final class ConvertOptions {
     return this;
   }
 
+  /** The kinds of signals whose sources do not state them, each as for {@code entrain convert --signal-kind}, such as "beam=held". */
+  public ConvertOptions signalKind(String... kinds) {
+    request.signalKind = List.of(kinds);
+    return this;
+  }
+
   /** The column of the trials with the event that is time 0. */
   public ConvertOptions align(String event) {
     request.align = event;

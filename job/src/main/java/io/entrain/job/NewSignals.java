@@ -1,8 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.config.ConfigException;
-import io.entrain.recordings.signal.SignalReader;
-import io.entrain.recordings.signal.SignalSource;
+import io.entrain.recordings.signal.NewSignalReader;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.SignalTrials;
@@ -21,8 +20,8 @@ final class NewSignals {
     Experiment experiment = Experiment.read(directory);
     SignalTrials any = experiment.signalTrials().stream().findFirst().orElseThrow(
         () -> new ConfigException("`signals`: the network has learned none; convert its recording with `signals`, and fit it again"));
-    Map<Integer, float[]> values =
-        SignalReader.ofOneTrial(given.stream().map(SignalSource::parse).toList(), any.inputs().code().layout());
+    List<float[]> learned = experiment.signalTrials().stream().flatMap(each -> each.signals().stream()).toList();
+    Map<Integer, float[]> values = new NewSignalReader(any.inputs().code().layout(), learned).read(given);
     Experiment changed = experiment.withTasks(task -> task.with(task.signals().orElseThrow().with(values)));
     return new ExperimentDirectory(
         directory.path(), directory.loaded(), directory.plugins(), directory.visibilityTimeout(), () -> changed);

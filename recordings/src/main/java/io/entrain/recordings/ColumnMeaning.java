@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** What a column of the table of trials means whose numbers could be times in the window. */
-enum ColumnMeaning {
+public enum ColumnMeaning {
   /** Times of an event. */
   EVENT,
   /** Values of a condition, such as 1 and 2 for two choices. */
@@ -31,13 +31,24 @@ enum ColumnMeaning {
     if (different * TRIALS_OF_VALUE > values.length) {
       return EVENT;
     }
-    String words = column.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
-    if (TIMES.matcher(words).find()) {
+    if (namesTimes(column)) {
       return EVENT;
     }
-    if (CONDITIONS.matcher(words).find()) {
+    if (namesConditions(column)) {
       return CONDITION;
     }
     return different == 1 ? EVENT : UNKNOWN;
+  }
+
+  public static boolean namesTimes(String column) {
+    return TIMES.matcher(words(column)).find();
+  }
+
+  public static boolean namesConditions(String column) {
+    return CONDITIONS.matcher(words(column)).find();
+  }
+
+  private static String words(String column) {
+    return column.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "_");
   }
 }

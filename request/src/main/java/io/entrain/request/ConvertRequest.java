@@ -90,8 +90,15 @@ public final class ConvertRequest extends Request {
       names = "--signals",
       paramLabel = "[NAME=]SRC",
       description = "An input that differs between trials, such as a movement or clicks, which 'entrain fit' learns: a column of the "
-          + "trials with times, an array of the recording, FILE, or FILE:ARRAY. Repeat it for each signal.")
+          + "trials, an array of the recording, FILE, or FILE:ARRAY. Repeat it for each signal.")
   public List<String> signals = List.of();
+
+  @Option(
+      names = "--signal-kind",
+      paramLabel = "NAME=KIND",
+      description = "What the rows of a signal are: smooth, held (until the next row), radians or degrees (of an angle), intervals, or "
+          + "events (default: as its file states, or smooth if the rows are regular samples). Can be repeated.")
+  public List<String> signalKind = List.of();
 
   @Section("Folds")
   @Option(

@@ -8,7 +8,9 @@ import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionNotes;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.SignalLayout.Signal;
 import io.entrain.recordings.Stimulation;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.recordings.conversion.Choice;
 import io.entrain.recordings.conversion.Conversion;
 import io.entrain.request.ConvertRequest;
@@ -84,10 +86,14 @@ public final class ConvertOutput extends JobConsole {
     table.lines().forEach(screen::line);
     Timing timing = result.timing();
     Stimulation.describe(result.stimulations(), timing.startS()).stream().map(SafeText::printable).forEach(screen::line);
-    result.signals().stream().flatMap(signals -> signals.layout().signals().stream()).map(
-        signal -> "signal %s: %s %s"
-            .formatted(signal.name(), signal.events() ? "events of the kinds" : "a time series of", String.join(", ", signal.channels())))
-        .map(SafeText::printable).forEach(screen::line);
+    result.signals().map(TrialSignals::layout).ifPresent(layout -> {
+      for (int index = 0; index < layout.signals().size(); index++) {
+        Signal signal = layout.signals().get(index);
+        String channels = String.join(", ", signal.channels());
+        screen
+            .line(SafeText.printable("signal %s: %s, in the channels %s".formatted(signal.name(), layout.reading(index).text(), channels)));
+      }
+    });
     double endS = timing.startS() + timing.rows() * timing.binWidthS();
     screen.line(
         timing.rows() + " rows of " + rounded(1000 * timing.binWidthS()) + " ms, from " + rounded(timing.startS()) + " s to "

@@ -88,7 +88,7 @@ final class FeatureChoice {
       SignalFeatures history = new SignalFeatures(Kind.HISTORY, signal, column, List.of(), intervals, 0, 1, 1);
       SignalCode alone = new SignalCode(layout, List.of(history));
       double largest = trials.stream().mapToDouble(trial -> alone.largest(trial.signals().values(), timesS)).max().orElseThrow();
-      addWithConditions(history.with(0, 1, 1 / Math.max(1, largest)));
+      addWithConditions(history.with(0, 1, 1 / Math.max(layout.reading(signal).eventSize(), largest)));
     }
   }
 

@@ -105,7 +105,8 @@ public final class SignalModel {
         .filter(each -> each.conditions() == 1).map(
             each -> each.kind() == Kind.VALUE
                 ? each.with(ahead[each.signal()] ? FeatureChoice.AHEAD_S : 0, 1, 1)
-                : new SignalFeatures(Kind.EVENT, each.signal(), each.columns(), List.of(), 0, 0, 1, 1))
+                : new SignalFeatures(
+                    Kind.EVENT, each.signal(), each.columns(), List.of(), 0, 0, 1, 1 / code.layout().reading(each.signal()).eventSize()))
         .distinct().toList();
     return new SignalCode(code.layout(), present);
   }

@@ -25,19 +25,16 @@ import io.entrain.recordings.conversion.StimulatedTrials;
 import io.entrain.recordings.session.Note;
 import io.entrain.recordings.session.format.RecordingFormat;
 import io.entrain.recordings.signal.SignalReader;
-import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.ConvertRequest;
 import io.entrain.request.OptionConverters.Seconds;
 import io.entrain.result.provenance.Release;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Cuts recordings into trials, and writes their spikes and mean rates to a file that networks can learn. */
@@ -57,13 +54,14 @@ public final class ConvertJob {
     return context.run(reporter -> run(request, reporter));
   }
 
-  /** A conversion that is not yet written. {@code notes}: those on the reading of its files. */
-  private record Converted(String format, Conversion conversion, List<Note> notes) {}
+  /** A conversion that has no signals yet, and is not written. {@code notes}: those on the reading of its files. */
+  private record Converted(String format, Conversion conversion, List<Note> notes, StudyReader study) {}
 
   private static Result run(ConvertRequest request, Reporter reporter) {
+    SignalReader signals = new SignalReader(request.signals, request.signalKind);
     try {
       return convert(
-          request, new ReadingHints(request.reading), reporter, reporter::warn, converted -> write(request, converted, reporter));
+          request, new ReadingHints(request.reading), reporter, reporter::warn, converted -> write(request, converted, signals, reporter));
     } catch (ConfigException | DataFileException e) {
       throw Readings.listedIn(e, answers -> {
         reporter.advanced("reading", 0, 1);
@@ -83,7 +81,6 @@ public final class ConvertJob {
         Optional.ofNullable(request.keepUnits), Optional.ofNullable(request.keepTrials), request.by,
         new FoldRule(request.folds, request.contiguous, request.foldColumn), stimulations,
         hints.silence());
-    List<SignalSource> signals = request.signals.stream().map(SignalSource::parse).toList();
     StudyReader study = new StudyReader(request, hints, settings);
     study.notes().stream().map(ConvertJob::warning).forEach(warnings);
     List<SessionSource> sessions = study.sessions();
@@ -97,29 +94,22 @@ public final class ConvertJob {
       RecordingSource recording = study.read(sessions.getFirst(), progress);
       format = recording.format();
       if (!recording.hasSessions()) {
-        Conversion conversion = withSignals(recording.convert(Release.signature(), settings, progress), signals, sessions);
-        return use.apply(new Converted(format, conversion, recording.notes()));
+        Conversion conversion = recording.convert(Release.signature(), settings, progress);
+        return use.apply(new Converted(format, conversion, recording.notes(), study));
       }
       inputs = List.of(new SessionPool.Input("", () -> recording));
     }
     Path beside = Objects.requireNonNullElse(request.target(), Path.of(System.getProperty("java.io.tmpdir"), "converted sessions"));
     try (SpillFile spill = new SpillFile(beside)) {
       SessionPool pool = new SessionPool(Release.signature(), settings, request.imputeConditions, spill, progress);
-      return use.apply(new Converted(format, withSignals(pool.convert(inputs), signals, sessions), List.of()));
+      return use.apply(new Converted(format, pool.convert(inputs), List.of(), study));
     }
   }
 
-  private static Conversion withSignals(Conversion conversion, List<SignalSource> signals, List<SessionSource> sessions) {
-    if (signals.isEmpty()) {
-      return conversion;
-    }
-    Map<String, Path> files =
-        sessions.stream().collect(Collectors.toMap(each -> sessions.size() > 1 ? each.name() : "", each -> each.files().getFirst().path()));
-    return RecordingIdentity.with(SignalReader.ofRecording(signals, conversion.result().description(), files), conversion);
-  }
-
-  private static Result write(ConvertRequest request, Converted converted, Reporter reporter) {
-    Conversion conversion = converted.conversion;
+  private static Result write(ConvertRequest request, Converted converted, SignalReader signals, Reporter reporter) {
+    Conversion conversion =
+        signals.read(converted.conversion.result().description(), converted.study.ownFiles(), each -> reporter.warn(warning(each)))
+            .map(read -> RecordingIdentity.with(read, converted.conversion)).orElse(converted.conversion);
     Consumer<String> note = text -> reporter.warn(warning(Note.finding(text)));
     conversion.omissions().forEach(note);
     Stream.concat(converted.notes.stream(), conversion.notes().stream()).map(ConvertJob::warning).forEach(reporter::warn);

@@ -16,6 +16,7 @@ import io.entrain.recordings.session.reading.ReadingLog;
 import io.entrain.recordings.session.reading.ReadingOptions;
 import io.entrain.recordings.session.reading.SourceOption;
 import io.entrain.recordings.session.reading.TrialReader;
+import io.entrain.recordings.signal.SignalReader.OwnFile;
 import io.entrain.request.ConvertRequest;
 import java.io.File;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the sessions of a conversion, each with its own options and trials. Thread-safe. */
@@ -88,8 +90,7 @@ final class StudyReader {
     List<TrialReader> blockTrials =
         parts.stream().filter(_ -> blocks).map(part -> trials(ownTrials ? part.trials() : "", session, part.file())).toList();
     Path first = parts.getFirst().file().path();
-    boolean chosen = !file.isEmpty() && session.files().stream()
-        .anyMatch(source -> source.path().toAbsolutePath().normalize().equals(TrialPlace.of(file).file.toAbsolutePath().normalize()));
+    boolean chosen = !file.isEmpty() && session.files().stream().anyMatch(source -> isSame(source.path(), TrialPlace.of(file).file));
     RecordingFormat format = sources.isSingle()
         ? RecordingFormat.of(first)
         : new SessionReader(
@@ -111,6 +112,19 @@ final class StudyReader {
       }
       throw e;
     }
+  }
+
+  /** The sources of each session, by its name, or by "" if there is only one. Signals in the file of the trials have their clock. */
+  Map<String, List<OwnFile>> ownFiles() {
+    return sessions.stream().collect(Collectors.toMap(session -> sessions.size() > 1 ? session.name() : "", session -> {
+      Path trials = trialsOf(session).isEmpty() ? session.files().getFirst().path() : TrialPlace.of(trialsOf(session)).file;
+      return session.files().stream()
+          .map(file -> new OwnFile(file.path(), isSame(file.path(), trials) ? 0 : file.over(common).trials().clockOffsetS())).toList();
+    }));
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    return one.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
 
   private String trialsOf(SessionSource session) {

@@ -1,144 +1,228 @@
 package io.entrain.recordings.signal;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.attributes.Indices;
+import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.files.SafeText;
 import io.entrain.hdf5.Shapes;
-import io.entrain.recordings.SignalLayout.Signal;
-import io.entrain.recordings.session.Meaning;
-import io.entrain.recordings.session.storage.ArrayFile;
+import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.session.storage.NamedArray;
 import io.entrain.recordings.session.storage.TimeScale;
+import io.entrain.recordings.signal.SignalRows.Channels;
+import io.entrain.recordings.signal.SignalRows.Form;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** A signal in a file with arrays: NWB, pynapple, NumPy, MATLAB or HDF5. */
+/** A signal in an array of NWB, pynapple, NumPy, MATLAB or HDF5. */
 final class SignalArrays {
+  /** The share by which the length of a row may differ from the usual interval of its times. */
+  private static final double TOLERANCE = 0.02;
+
   private final SignalSource source;
   private final SignalWindows windows;
-  private final List<NamedArray> arrays;
+  private final StoredSeries series;
   private final NamedArray array;
+  private final Consumer<String> notes;
+  private final int rows;
 
-  SignalArrays(SignalSource source, ArrayFile file, SignalWindows windows) throws IOException {
+  SignalArrays(SignalSource source, StoredSeries series, SignalWindows windows, Consumer<String> notes) {
     this.source = source;
     this.windows = windows;
-    arrays = NamedArray.of(file);
-    array = chosen(file).readable();
+    this.series = series;
+    this.notes = notes;
+    array = series.array().readable();
+    rows = (int) series.rows();
   }
 
-  /** A group of NWB or a file of pynapple stands for its values, or for its times if it has none. */
-  private NamedArray chosen(ArrayFile file) {
-    String part = source.part();
-    List<String> names = part.isEmpty() ? List.of("d", "t") : List.of(part, part + "/data", part + "/timestamps");
-    for (String name : names) {
-      List<NamedArray> exact = arrays.stream().filter(each -> each.name().equals(name)).toList();
-      List<NamedArray> found = exact.isEmpty() ? arrays.stream().filter(each -> each.name().endsWith("/" + name)).toList() : exact;
-      if (found.size() > 1) {
-        throw source.refusal("may be any of these; give its whole path: " + SafeText.list(found, 5, NamedArray::name));
-      } else if (found.size() == 1) {
-        return found.getFirst();
-      }
+  /** {@code wanted}: the kind as which it will be read, if that is known. */
+  SignalRows rows(Optional<SignalKind> wanted) throws IOException {
+    if (series.startingTime().isPresent()) {
+      return atRate(series.startingTime().get());
+    } else if (series.times().isPresent()) {
+      return withTimes(series.times().get(), wanted.or(series::stated).equals(Optional.of(SignalKind.EVENTS)));
+    } else if (array.last().equals(StoredSeries.DATA) && series.beside(StoredSeries.TIMESTAMPS).isPresent() && source.binS().isEmpty()) {
+      throw source.refusal("has the shape " + Shapes.describe(array.shape()) + ", but needs a row of channels for each of its timestamps");
     }
-    if (part.isEmpty() && arrays.size() == 1) {
-      return arrays.getFirst();
-    }
-    throw source.refusal(
-        "must be a column of the trials, a file, or one of the arrays of " + file.path() + ": "
-            + SafeText.list(arrays, 20, NamedArray::name));
-  }
-
-  private Optional<NamedArray> beside(String name) {
-    return arrays.stream().filter(each -> each.name().equals(array.group() + name)).findFirst();
-  }
-
-  /** {@code events}: whether the signal is known to be a list of events; empty if only the file can tell. */
-  SignalWindows.Cut cut(Optional<Boolean> events) throws IOException {
     double[] values = array.numbers();
     long[] shape = array.shape();
-    int rows = array.isVector() ? values.length : (int) shape[0];
-    Optional<double[]> timesS = timesS(rows);
-    if (timesS.isPresent()) {
-      int channels = rows == 0 ? 1 : values.length / rows;
-      SignalReader.requireAscending(source, timesS.get(), "");
-      return onOneClock(signal(channels), new Samples(timesS.get(), values, channels));
-    } else if (array.isVector() && events.orElse(source.binS().isEmpty())) {
-      return events(values);
+    int trials = windows.table().rows();
+    boolean vector = array.isVector() && source.binS().isEmpty();
+    if (series.isTimes() && array.isVector() || vector && wanted.orElse(SignalKind.EVENTS) == SignalKind.EVENTS) {
+      return events(values, wanted.isPresent());
+    } else if (vector && rows == trials) {
+      return ofTrials(Vectors.of(2 * trials, i -> values[i / 2]), new long[] {trials, 2}, windows.timing().lengthS() / 2);
     }
-    boolean single = windows.table().rows() == 1;
-    boolean ofTrials = single || shape.length == 3 || shape.length == 2 && shape[0] == windows.table().rows();
-    if (!ofTrials && source.binS().isPresent() && rows > 0) {
-      int channels = values.length / rows;
-      return onOneClock(signal(channels), Samples.ofBins(0, source.binS().getAsDouble(), values, channels));
-    }
-    return ofTrials(values, single && shape.length < 3 ? new long[] {1, rows, values.length / Math.max(1, rows)} : shape);
-  }
-
-  /** The times of the rows, if the file has them beside the array: a vector, or a first time with a rate as in NWB. */
-  private Optional<double[]> timesS(int rows) throws IOException {
-    if (source.binS().isPresent() || Meaning.BIN_TIME.fits(array.last())) {
-      return Optional.empty();
-    }
-    List<NamedArray> vectors = arrays.stream()
-        .filter(each -> each.group().equals(array.group()) && each.isVector() && Meaning.BIN_TIME.fits(each.last())).toList();
-    Optional<NamedArray> start = beside("starting_time");
-    if (start.isPresent()) {
-      double firstS = start.get().numbers()[0];
-      double rateHz = array.file().numberAttribute(start.get().name(), "rate");
-      return Optional.of(Vectors.of(rows, row -> firstS + row / rateHz));
-    }
-    for (NamedArray times : vectors) {
-      if (times.length() == rows && array.shape().length < 3) {
-        return Optional.of(seconds(times, times.numbers()));
+    double binS = source.binS().orElse(windows.timing().binWidthS());
+    long[] ofTrials = trials == 1 && shape.length < 3 ? new long[] {1, rows, values.length / Math.max(1, rows)} : shape;
+    boolean mayHaveTimes = trials == 1
+        ? source.binS().isPresent() || !fitsTrials(ofTrials, binS)
+        : rows != trials || values.length == 2 * rows && !fitsTrials(shape, binS);
+    if (shape.length == 2 && !array.isVector() && mayHaveTimes) {
+      Optional<SignalRows> timed = withTimeColumn(columns(values, 0, rows, (int) shape[1]), wanted);
+      if (timed.isPresent()) {
+        return timed.get();
       }
     }
-    return Optional.empty();
-  }
-
-  private static double[] seconds(NamedArray times, double[] stored) {
-    double unitS = TimeScale.secondsPerUnit(times, 1);
-    return Arrays.stream(stored).map(time -> unitS * time).toArray();
-  }
-
-  private SignalWindows.Cut events(double[] stored) {
-    double[] timesS = seconds(array, Vectors.defined(stored));
-    if (IntStream.range(1, timesS.length).anyMatch(i -> timesS[i] < timesS[i - 1])) {
-      throw source.refusal(
-          "is a vector without times, so it must have the times of events in ascending order. If it has the values of %d bins from time 0 "
-              .formatted(stored.length) + "on, add their length, such as @10ms");
+    if (source.binS().isEmpty() || rows == 0 || ofTrials.length == 3 || ofTrials.length == 2 && ofTrials[0] == trials) {
+      return ofTrials(values, ofTrials, binS);
     }
-    return onOneClock(new Signal(source.name(), true, List.of(source.name())), new Samples(timesS, Vectors.of(timesS.length, _ -> 1), 1));
+    Channels channels = channels(values);
+    return onOneClock(channels.names(), Form.NUMBERS, series.stated(), Track.ofBins(binS, channels.values()));
   }
 
-  private SignalWindows.Cut onOneClock(Signal signal, Samples samples) {
+  private SignalRows atRate(NamedArray start) throws IOException {
+    double rateHz = array.file().numberAttribute(start.name(), "rate");
+    if (!(rateHz > 0)) {
+      throw source.refusal("needs a rate above 0 as an attribute of " + start.name());
+    }
+    double firstS = start.numbers()[0];
+    requireAgreement(firstS, 1 / rateHz);
+    Channels channels = channels(array.numbers());
+    return onOneClock(channels.names(), Form.NUMBERS, series.stated(), Track.atRate(firstS, rateHz, channels.values()));
+  }
+
+  /** {@code inAnyOrder}: whether the rows are events, whose times need not ascend. */
+  private SignalRows withTimes(NamedArray times, boolean inAnyOrder) throws IOException {
+    double[] stored = times.numbers();
+    double interval = source.binS().isEmpty() ? 0 : Quantiles.of(Track.changes(stored)).median();
+    double unitS = TimeScale.secondsPerUnit(times, unitThatFits(interval).orElse(1));
+    requireAgreement(rows == 0 ? 0 : unitS * stored[0], unitS * interval);
+    double[] timesS = scaled(stored, unitS);
+    if (array.is(NamedArray.Form.TEXTS)) {
+      return labelled(timesS, array);
+    }
+    Channels channels = channels(array.numbers());
+    Track track = track(timesS, channels.values(), inAnyOrder);
+    boolean events = series.isAmongEvents() && track.intervalS() > Series.MAX_GAP_S
+        && channels.values().stream().flatMapToDouble(Arrays::stream).allMatch(value -> value > 0);
+    return onOneClock(channels.names(), Form.NUMBERS, series.stated().or(() -> Optional.of(SignalKind.EVENTS).filter(_ -> events)), track);
+  }
+
+  /** The unit in which an interval is the length of a row that the user has given, s. */
+  private OptionalDouble unitThatFits(double interval) {
+    return DoubleStream.of(1, 1e-3, 1e-6).filter(unitS -> Math.abs(interval * unitS / source.binS().orElse(Double.NaN) - 1) < TOLERANCE)
+        .findFirst();
+  }
+
+  /** With a length of the rows, the user says that they begin at time 0. */
+  private void requireAgreement(double firstS, double intervalS) {
+    if (source.binS().isPresent() && (unitThatFits(intervalS).orElse(0) != 1 || Math.abs(firstS) > (1 + TOLERANCE) * intervalS)) {
+      throw source.refusal(
+          "has times in its file, which begin at %s and are %s apart; leave out the length after @"
+              .formatted(Track.seconds(firstS), Track.seconds(intervalS)));
+    }
+  }
+
+  /** A first column that ascends has the times if nothing else could, or if it advances by the length of a row. */
+  private Optional<SignalRows> withTimeColumn(List<double[]> columns, Optional<SignalKind> wanted) throws IOException {
+    double[] first = columns.getFirst();
+    double[] changes = Track.changes(first);
+    OptionalDouble unitS = source.binS().isEmpty() ? OptionalDouble.of(1) : unitThatFits(Quantiles.of(changes).median());
+    boolean mayCount = source.binS().isEmpty() && Arrays.stream(changes).allMatch(change -> change == 1);
+    if (rows < 2 || unitS.isEmpty() || mayCount || !Arrays.stream(changes).allMatch(change -> change > 0)) {
+      return Optional.empty();
+    }
+    List<double[]> values = columns.subList(1, columns.size());
+    double[] timesS = scaled(first, unitS.getAsDouble());
+    boolean pairs = values.size() == 1 && source.binS().isEmpty() && IntStream.range(0, rows)
+        .allMatch(row -> values.getFirst()[row] > first[row] && (row + 1 == rows || values.getFirst()[row] <= first[row + 1]));
+    if (pairs && wanted.orElse(SignalKind.INTERVALS) == SignalKind.INTERVALS) {
+      Track boxes = Intervals.boxes(Indices.all(rows), timesS, values.getFirst(), Channels.ofOnes(source, rows).values(), false);
+      return Optional.of(onOneClock(List.of(source.name()), Form.BOXES, Optional.of(SignalKind.INTERVALS), boxes));
+    }
+    notes.accept("its first column ascends, and is taken for the times");
+    return Optional.of(onOneClock(names(values.size()), Form.NUMBERS, series.stated(), Track.of(timesS, values)));
+  }
+
+  /** {@code known}: whether the user says that they are events, so that their order does not matter. */
+  private SignalRows events(double[] stored, boolean known) throws IOException {
+    double[] timesS = scaled(stored, TimeScale.secondsPerUnit(array, 1));
+    Optional<NamedArray> members = series.beside("index").filter(each -> series.isTimes() && each.length() == rows);
+    if (members.isPresent() && series.beside("keys").isPresent()) {
+      return labelled(timesS, members.get()); // a TsGroup of pynapple
+    } else if (!known && Arrays.stream(Track.changes(Vectors.defined(timesS))).anyMatch(change -> change < 0)) {
+      throw source.refusal(
+          series.beside(array.last() + "_index").isPresent()
+              ? "has times that count anew in each row of its table; give a table with the columns trial and time_from_start_time"
+              : "is a vector without times, so it must have the times of events in ascending order. If it has the values of %d bins "
+                  .formatted(rows) + "from time 0 on, add their length, such as @10ms");
+    }
+    return events(timesS, Channels.ofOnes(source, rows), Form.TIMES);
+  }
+
+  private SignalRows labelled(double[] timesS, NamedArray labels) throws IOException {
+    Channels ones = Channels.ofOnes(source, rows);
+    return events(timesS, rows == 0 ? ones : Channels.ofLabels(source, List.of(labels.texts()), ones.values().getFirst()), Form.LABELS);
+  }
+
+  private SignalRows events(double[] timesS, Channels channels, Form form) {
+    int[] timed = Indices.where(rows, row -> Double.isFinite(timesS[row]));
+    return onOneClock(channels.names(), form, Optional.of(SignalKind.EVENTS), Track.sorted(timed, timesS, channels.values()));
+  }
+
+  private Track track(double[] timesS, List<double[]> channels, boolean inAnyOrder) {
+    for (int row = 0; row < timesS.length; row++) {
+      if (!Double.isFinite(timesS[row])) {
+        throw source.refusal("has a sample without a time");
+      } else if (!inAnyOrder && row > 0 && timesS[row] < timesS[row - 1]) {
+        throw source
+            .refusal("its times must ascend, but one is " + Track.seconds(timesS[row]) + "; if it has events, say so with `signal_kind`");
+      }
+    }
+    return inAnyOrder ? Track.sorted(Indices.all(rows), timesS, channels) : Track.of(timesS, channels);
+  }
+
+  private SignalRows onOneClock(List<String> channels, Form form, Optional<SignalKind> stated, Track track) {
     windows.requireOneClock(source, false);
-    return windows.cut(source, signal, _ -> samples, windows.fromS());
+    return new SignalRows(channels, form, stated, series.continuous(), Collections.nCopies(windows.used().length, track), windows.fromS());
   }
 
-  private SignalWindows.Cut ofTrials(double[] values, long[] shape) throws IOException {
+  private boolean fitsTrials(long[] shape, double binS) {
+    return shape.length >= 2 && shape.length <= 3 && shape[0] == windows.table().rows()
+        && Math.abs(shape[1] - windows.timing().lengthS() / binS) <= 1e-6;
+  }
+
+  private SignalRows ofTrials(double[] values, long[] shape, double binS) throws IOException {
     int trials = windows.table().rows();
-    double binS = source.binS().orElse(windows.timing().binWidthS());
-    double bins = windows.timing().lengthS() / binS;
-    if (shape.length < 2 || shape.length > 3 || shape[0] != trials || Math.abs(shape[1] - bins) > 1e-6 || values.length == 0) {
-      String start = (trials == 1 ? "(" : "(" + trials + " trials, ") + AttributeTable.cell(Math.rint(1e6 * bins) / 1e6) + " bins";
+    if (!fitsTrials(shape, binS) || values.length == 0) {
+      String bins = AttributeTable.cell(Math.rint(1e6 * windows.timing().lengthS() / binS) / 1e6);
+      String start = (trials == 1 ? "(" : "(" + trials + " trials, ") + bins + " bins";
       throw source.refusal(
           ("has the shape %s and no times, so it must be %s) or %2$s, channels), with the window in bins of %s. Give another length of "
-              + "its rows as in @10ms, or a table with times").formatted(Shapes.describe(array.shape()), start, Samples.seconds(binS)));
+              + "its rows as in @10ms, or a table with times").formatted(Shapes.describe(array.shape()), start, Track.seconds(binS)));
     }
-    int size = values.length / trials;
-    int channels = size / (int) shape[1];
-    return windows.cut(
-        source, signal(channels), trial -> Samples.ofBins(0, binS, Arrays.copyOfRange(values, trial * size, (trial + 1) * size), channels),
-        new double[trials]);
+    int bins = (int) shape[1];
+    int channels = values.length / trials / bins;
+    List<String> names = names(channels);
+    List<Track> tracks = Arrays.stream(windows.used()).mapToObj(trial -> Track.ofBins(binS, columns(values, trial * bins, bins, channels)))
+        .toList();
+    return new SignalRows(names, Form.NUMBERS, series.stated(), series.continuous(), tracks, new double[tracks.size()]);
   }
 
-  private Signal signal(int channels) throws IOException {
-    SignalReader.requireFewChannels(source, channels);
-    Optional<NamedArray> names = beside("columns").filter(each -> each.isVector() && each.length() == channels);
-    return new Signal(
-        source.name(), false,
-        names.isPresent() ? List.of(names.get().texts()) : IntStream.rangeClosed(1, channels).mapToObj(Integer::toString).toList());
+  private Channels channels(double[] values) throws IOException {
+    int count = Math.max(1, values.length / Math.max(1, rows));
+    return new Channels(names(count), columns(values, 0, rows, count));
+  }
+
+  private List<String> names(int channels) throws IOException {
+    SignalRows.requireFewChannels(source, channels);
+    Optional<NamedArray> names = series.beside("columns").filter(each -> each.isVector() && each.length() == channels);
+    return names.isPresent() ? List.of(names.get().texts()) : IntStream.rangeClosed(1, channels).mapToObj(Integer::toString).toList();
+  }
+
+  /** Some rows of a matrix, by column. */
+  private static List<double[]> columns(double[] matrix, int firstRow, int count, int width) {
+    return IntStream.range(0, width).mapToObj(column -> Vectors.of(count, row -> matrix[(firstRow + row) * width + column])).toList();
+  }
+
+  private static double[] scaled(double[] times, double unitS) {
+    return Arrays.stream(times).map(time -> unitS * time).toArray();
   }
 }

@@ -1,17 +1,16 @@
 package io.entrain.recordings.signal;
 
-import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
-import io.entrain.attributes.EqualValues;
 import io.entrain.attributes.Indices;
 import io.entrain.config.expression.Condition;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.SessionPart;
-import io.entrain.recordings.SignalLayout.Signal;
+import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.session.Meaning;
 import io.entrain.recordings.session.Spelling;
-import java.nio.file.Path;
+import io.entrain.recordings.signal.SignalRows.Channels;
+import io.entrain.recordings.signal.SignalRows.Form;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,79 +18,213 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A signal in a table with a row for each time, and perhaps with the columns trial and session. Columns of numbers make it a time series.
- * Otherwise the rows are events, whose kinds one column of texts may name.
+ * A signal in a table with a row for each time or interval, and perhaps with the columns trial and session. Every other column is used,
+ * unless the user has named some, or it only counts the rows.
  */
 final class SignalTable {
   private static final String FROM = "time_from_";
+  private static final Pattern PANDAS_INDEX = Pattern.compile("(?i)_|index|unnamed.*");
 
   private final SignalSource source;
   private final SignalWindows windows;
   private final AttributeTable table;
+  private final List<String> named;
+  private final Consumer<String> notes;
+  /** What stands before the names of columns in advice. */
+  private final String place;
   private final String time;
   private final Optional<String> trial;
   private final boolean hasSessions;
 
-  SignalTable(SignalSource source, Path file, SignalWindows windows) {
+  /**
+   * @param group that of the columns in a file with arrays, with a slash at its end; otherwise empty
+   * @param columns those that the user has named, with commas between them; empty: all
+   */
+  SignalTable(
+      SignalSource source, AttributeTable table, String group, String columns, SignalWindows windows, Consumer<String> notes) {
     this.source = source;
     this.windows = windows;
-    table = AttributeCsv.read(file);
-    List<String> times = table.columns().stream().filter(name -> name.startsWith(FROM) || Meaning.BIN_TIME.fits(name)).toList();
+    this.table = table;
+    this.notes = notes;
+    place = (source.file().isPresent() ? "FILE:" : "") + group;
+    List<String> times = timeColumns(table);
     if (times.size() != 1 || source.binS().isPresent()) {
-      throw source.refusal("a table needs one column called time, and no @; " + file + " has " + String.join(", ", table.columns()));
+      throw source.refusal("a table needs one column called time or start_time, and no @; it has " + String.join(", ", table.columns()));
     }
     time = times.getFirst();
     trial = Meaning.TRIAL.in(table.columns());
     hasSessions = table.has(SessionPart.COLUMN) && windows.table().has(SessionPart.COLUMN);
+    named = columns.isEmpty() ? List.of() : Stream.of(columns.split(",")).map(this::column).toList();
   }
 
-  SignalWindows.Cut cut() {
-    List<String> columns = valueColumns();
-    boolean events = columns.isEmpty() || columns.size() == 1 && hasTexts(columns.getFirst());
-    List<String> kinds = events && !columns.isEmpty() ? table.texts(columns.getFirst()) : List.of();
-    List<String> channels = !events ? columns : kinds.isEmpty() ? List.of(source.name()) : kinds.stream().distinct().sorted().toList();
-    SignalReader.requireFewChannels(source, channels.size());
-    for (String name : channels) {
-      if (events && channels.stream().filter(other -> EqualValues.areEqual(name, other)).count() > 1) {
-        throw source.refusal("spells the kind " + SafeText.quoted(name) + " in two ways; use one spelling, or clearly different names");
+  /** The columns that may have the time of each row. */
+  static List<String> timeColumns(AttributeTable table) {
+    List<String> times = table.columns().stream().filter(name -> name.startsWith(FROM) || Meaning.BIN_TIME.fits(name)).toList();
+    return times.isEmpty() ? Meaning.BEGINNING_OF_TRIAL.in(table.columns()).stream().toList() : times;
+  }
+
+  private String column(String name) {
+    return table.columns().stream().filter(AttributeTable.columnName(name)::equals).findFirst()
+        .or(() -> table.columns().stream().filter(name.strip()::equalsIgnoreCase).findFirst()).orElseThrow(
+            () -> source.refusal("its table has no column " + SafeText.quoted(name) + ", only " + String.join(", ", table.columns())));
+  }
+
+  /** {@code wanted}: the kind as which it will be read, if that is known. */
+  SignalRows rows(Optional<SignalKind> wanted) {
+    double[] timesS = seconds(time);
+    Optional<String> end = end(wanted, timesS);
+    boolean events = wanted.equals(Optional.of(SignalKind.EVENTS));
+    boolean boxes = end.isPresent() && !events;
+    List<String> columns = valueColumns().stream().filter(name -> !end.equals(Optional.of(name))).toList();
+    List<String> texts = columns.stream().filter(this::hasTexts).toList();
+    List<String> numbers = columns.stream().filter(name -> !texts.contains(name)).toList();
+    if (texts.size() > 1 || texts.size() == 1 && numbers.size() > (events || boxes ? 1 : 0)) {
+      throw source.refusal(
+          ("has the columns %s, of which %s has texts. Name those to use, as in %s. One column of texts names kinds of events, which "
+              + "can have their sizes in one column of numbers if `signal_kind` says that they are events").formatted(
+                  String.join(", ", columns), texts.getLast(), place + time + end.map(name -> "," + name).orElse("") + ","
+                      + (numbers.isEmpty() ? texts : numbers).getFirst()));
+    }
+    SignalRows.requireFewChannels(source, numbers.size());
+    boolean sized = !numbers.isEmpty() && table.rows() > 0;
+    int[] timed = timed(timesS, sized && !events && !boxes);
+    Channels channels = texts.isEmpty() || timed.length == 0
+        ? sized ? new Channels(numbers, numbers.stream().map(this::numbers).toList()) : Channels.ofOnes(source, table.rows())
+        : labelled(texts.getFirst(), timed, sized ? numbers(numbers.getFirst()) : Vectors.of(table.rows(), _ -> 1));
+    if (boxes) {
+      double[] stopsS = stopsS(end.get(), timesS, timed, channels);
+      return rows(
+          channels, sized ? Form.SIZED_BOXES : Form.BOXES, timed, own -> Intervals.boxes(own, timesS, stopsS, channels.values(), sized));
+    }
+    Form form = sized ? Form.NUMBERS : texts.isEmpty() ? Form.TIMES : Form.LABELS;
+    return rows(channels, form, timed, own -> Track.sorted(own, timesS, channels.values()));
+  }
+
+  private SignalRows rows(Channels channels, Form form, int[] timed, Function<int[], Track> track) {
+    Map<List<String>, List<Integer>> rows = Arrays.stream(timed).boxed().collect(Collectors.groupingBy(row -> key(table, trial, row)));
+    List<List<String>> keys = keysOfTrials(rows);
+    Map<List<String>, Track> tracks = new HashMap<>();
+    List<Track> used = Arrays.stream(windows.used()).mapToObj(
+        row -> tracks.computeIfAbsent(
+            keys.get(row), key -> track.apply(rows.getOrDefault(key, List.of()).stream().mapToInt(Integer::intValue).toArray())))
+        .toList();
+    List<SignalKind> units = channels.names().stream().map(SignalRows::continuousIn).distinct().toList();
+    Optional<SignalKind> stated = Optional.of(form.isBoxes() ? SignalKind.INTERVALS : SignalKind.EVENTS).filter(_ -> form != Form.NUMBERS);
+    return new SignalRows(channels.names(), form, stated, units.size() == 1 ? units.getFirst() : SignalKind.SMOOTH, used, fromS());
+  }
+
+  /** The column with the end or the duration of each row. Beside a plain time, it may be a value like any other, such as an offset. */
+  private Optional<String> end(Optional<SignalKind> wanted, double[] timesS) {
+    boolean begins = Meaning.BEGINNING_OF_TRIAL.fits(time);
+    List<String> among = named.isEmpty() || begins && !named.contains(time) ? table.columns() : named;
+    List<String> ends = Stream.concat(Meaning.END_OF_TRIAL.all(among).stream(), Meaning.DURATION_OF_TRIAL.all(among).stream()).toList();
+    if (wanted.equals(Optional.of(SignalKind.EVENTS))) {
+      return ends.stream().filter(name -> !named.contains(name) || !Meaning.DURATION_OF_TRIAL.fits(name)).findFirst();
+    } else if (begins || wanted.equals(Optional.of(SignalKind.INTERVALS))) {
+      return ends.stream().findFirst();
+    }
+    return ends.stream().filter(name -> wanted.isEmpty() && !name.equalsIgnoreCase("offset") && !hasTexts(name)).filter(name -> {
+      double[] stopsS = stopsS(name, timesS);
+      return Vectors.defined(stopsS).length > 0 && IntStream.range(0, stopsS.length).noneMatch(row -> stopsS[row] < timesS[row]);
+    }).findFirst();
+  }
+
+  private double[] stopsS(String end, double[] timesS) {
+    double[] ownS = seconds(end);
+    return Meaning.DURATION_OF_TRIAL.fits(end) ? Vectors.of(ownS.length, row -> timesS[row] + ownS[row]) : ownS;
+  }
+
+  private double[] stopsS(String end, double[] timesS, int[] timed, Channels channels) {
+    double[] stopsS = stopsS(end, timesS);
+    if (IntStream.range(0, stopsS.length).anyMatch(row -> Double.isFinite(stopsS[row]) && !Double.isFinite(timesS[row]))) {
+      throw source.refusal("has an interval with an end but no " + time + "; give it one, or remove its row");
+    }
+    for (int row : timed) {
+      String interval = "the interval that begins at " + Track.seconds(timesS[row]);
+      if (!(stopsS[row] >= timesS[row])) {
+        throw source.refusal(interval + " must have a later end in " + end);
+      } else if (!channels.values().stream().allMatch(values -> Track.isKnown(values[row]))) {
+        throw source.refusal(interval + " lacks a value; for the intervals alone, give " + place + time + "," + end);
       }
     }
-    List<double[]> values = channels.stream()
-        .map(name -> events ? Vectors.of(table.rows(), row -> kinds.isEmpty() || kinds.get(row).equals(name) ? 1 : 0) : numbers(name))
+    return stopsS;
+  }
+
+  /** The rows that have a time. Other ones are events that did not happen, unless they are {@code samples}. */
+  private int[] timed(double[] timesS, boolean samples) {
+    int[] timed = Indices.where(timesS.length, row -> Double.isFinite(timesS[row]));
+    if (timed.length < timesS.length && samples) {
+      throw source.refusal("has a sample without a time; give it one, or remove its row");
+    } else if (timed.length < timesS.length) {
+      notes.accept("%d of %d rows have no time, and are left out".formatted(timesS.length - timed.length, timesS.length));
+    }
+    return timed;
+  }
+
+  private Channels labelled(String column, int[] timed, double[] sizes) {
+    List<String> cells = table.texts(column);
+    Arrays.stream(timed).filter(row -> AttributeTable.isMissing(cells.get(row))).findFirst().ifPresent(row -> {
+      throw source.refusal(
+          "the column %s names no kind of event in row %d; fill it in, or give only the times with %s"
+              .formatted(column, row + 1, place + time));
+    });
+    List<String> labels = IntStream.range(0, cells.size()).mapToObj(row -> cells.get(Arrays.binarySearch(timed, row) < 0 ? timed[0] : row))
         .toList();
-    double unitS = Spelling.secondsPerUnit(time.startsWith(FROM) ? "" : time, 1);
-    double[] timesS = Arrays.stream(numbers(time)).map(each -> unitS * each).toArray();
-    Map<List<String>, List<Integer>> rows = IntStream.range(0, table.rows()).filter(row -> !events || !Double.isNaN(timesS[row])).boxed()
-        .collect(Collectors.groupingBy(row -> key(table, trial, row)));
-    List<List<String>> keys = keysOfTrials(rows);
-    Map<List<String>, Samples> samples = new HashMap<>();
-    return windows.cut(
-        source, new Signal(source.name(), events, channels),
-        row -> samples.computeIfAbsent(keys.get(row), key -> samples(rows.getOrDefault(key, List.of()), timesS, values, events)), fromS());
+    return Channels.ofLabels(source, labels, sizes);
   }
 
   private List<String> valueColumns() {
-    if (source.part().isEmpty()) {
-      return table.columns().stream().filter(name -> !name.equals(time) && !trial.equals(Optional.of(name)))
-          .filter(name -> !name.equalsIgnoreCase(SessionPart.COLUMN) && !name.matches("(?i)_|index|unnamed.*"))
-          .filter(name -> table.rows() == 0 || !table.texts(name).stream().allMatch(String::isBlank)).toList();
+    if (!named.isEmpty()) {
+      return named.stream().filter(name -> !name.equals(time)).toList();
     }
-    List<String> named = Stream.of(source.part().split(",")).map(String::strip).toList();
-    for (String name : named) {
-      if (!table.has(name)) {
-        throw source.refusal("its table has no column " + SafeText.quoted(name) + ", only " + String.join(", ", table.columns()));
+    List<String> others = table.columns().stream().filter(name -> !name.equals(time) && !trial.equals(Optional.of(name)))
+        .filter(name -> table.rows() == 0 || !table.texts(name).stream().allMatch(String::isBlank)).toList();
+    List<String> used = new ArrayList<>();
+    for (String name : others) {
+      if (name.equalsIgnoreCase(SessionPart.COLUMN)) {
+        if (!(hasSessions && name.equals(SessionPart.COLUMN)) && Set.copyOf(table.texts(name)).size() > 1) {
+          throw source.refusal("has several sessions, but only a column called session in both this table and the trials can match them");
+        }
+      } else if ((name.equalsIgnoreCase("id") || Meaning.BIN.fits(name)) && countsRows(name)) {
+        notes.accept(
+            "the column " + name + " only counts the rows, and is left out; to use it, name all columns, as in " + place + time + ","
+                + name);
+      } else if (!(PANDAS_INDEX.matcher(name).matches() && hasWholeNumbers(name))) {
+        used.add(name);
       }
     }
-    return named.stream().filter(name -> !name.equalsIgnoreCase(time)).toList();
+    return used;
+  }
+
+  private boolean hasWholeNumbers(String column) {
+    return Arrays.stream(table.numbers(column)).allMatch(number -> number == Math.rint(number));
+  }
+
+  /** A counter may skip some numbers, or begin anew in each trial. */
+  private boolean countsRows(String column) {
+    double[] changes = Track.changes(table.numbers(column));
+    return hasWholeNumbers(column) && 2 * Arrays.stream(changes).filter(change -> Math.abs(change) == 1).count() > changes.length;
   }
 
   private boolean hasTexts(String column) {
-    return table.texts(column).stream().allMatch(text -> Double.isNaN(Condition.numberOrTruth(text)) && !AttributeTable.isMissing(text));
+    List<String> cells = table.texts(column);
+    return cells.stream().allMatch(text -> Double.isNaN(Condition.numberOrTruth(text)))
+        && !cells.stream().allMatch(AttributeTable::isMissing);
+  }
+
+  /** A column of times without a unit in its name has that of the time of the rows. */
+  private double[] seconds(String column) {
+    double unitS = time.startsWith(FROM) ? 1 : Spelling.secondsPerUnit(time, 1);
+    double ownS = column.equals(time) ? unitS : Spelling.secondsPerUnit(column, unitS);
+    return Arrays.stream(numbers(column)).map(each -> ownS * each).toArray();
   }
 
   private double[] numbers(String column) {
@@ -100,7 +233,7 @@ final class SignalTable {
       if (Double.isNaN(number) && !AttributeTable.isMissing(text)) {
         throw source.refusal(
             "the column " + column + " has " + SafeText.quoted(text) + ", which is no number"
-                + (column.equals(time) ? "" : "; name the columns to use after a colon"));
+                + (column.equals(time) ? "" : "; name the columns to use, as in " + place + time + ",x"));
       }
       return number;
     }).toArray();
@@ -140,20 +273,10 @@ final class SignalTable {
       return fromS;
     }
     String event = time.substring(FROM.length());
-    double[] zeroS = windows.eventS(event);
-    if (trial.isEmpty() && fromS.length > 1 || Arrays.stream(windows.used()).anyMatch(row -> Double.isNaN(zeroS[row]))) {
+    double[] zeroS = Vectors.select(windows.eventS(event), windows.used());
+    if (trial.isEmpty() && windows.table().rows() > 1 || Arrays.stream(zeroS).anyMatch(Double::isNaN)) {
       throw source.refusal(time + " needs a column trial, and a time of " + event + " in each trial");
     }
     return Vectors.difference(fromS, zeroS);
-  }
-
-  private Samples samples(List<Integer> rows, double[] timesS, List<double[]> values, boolean events) {
-    int[] order = Indices.sortedBy(rows.stream().mapToInt(Integer::intValue).toArray(), row -> timesS[row]);
-    double[] ownS = Vectors.select(timesS, order);
-    if (!events) {
-      SignalReader.requireAscending(source, ownS, "; if the times count anew in each trial, add the column trial");
-    }
-    int width = values.size();
-    return new Samples(ownS, Vectors.of(order.length * width, i -> values.get(i % width)[order[i / width]]), width);
   }
 }

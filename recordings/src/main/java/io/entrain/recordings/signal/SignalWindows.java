@@ -6,15 +6,9 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionPart;
-import io.entrain.recordings.SignalLayout;
-import io.entrain.recordings.SignalLayout.Signal;
 import io.entrain.recordings.session.Trials;
 import java.util.Arrays;
-import java.util.DoubleSummaryStatistics;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -24,19 +18,19 @@ import java.util.stream.IntStream;
  * @param unitsS the unit of the times of each trial
  * @param alignment the column with time 0
  * @param used the rows of the trials that need their signals
+ * @param offsetS what must be added to the times of the signal to put them on the clock of the trials
  */
-record SignalWindows(AttributeTable table, double[] unitsS, String alignment, Timing timing, int[] used) {
-  /** With events in a smaller share of the trials, they are probably on another clock. */
-  private static final double MIN_SHARE_WITH_EVENTS = 0.1;
-
+record SignalWindows(AttributeTable table, double[] unitsS, String alignment, Timing timing, int[] used, double offsetS) {
   /** The windows of trials on one clock are on average at least this share of their length apart. */
   private static final double MIN_SPACING = 0.1;
 
-  /** A time series that lasts so many times as long as its trials has its times in ms, or in samples. */
-  private static final int MAX_SPAN = 500;
+  SignalWindows of(int[] trials) {
+    return new SignalWindows(table, unitsS, alignment, timing, trials, offsetS);
+  }
 
-  /** A signal, and its values in each trial that is used. */
-  record Cut(Signal signal, List<float[]> values) {}
+  SignalWindows withOffset(double otherS) {
+    return new SignalWindows(table, unitsS, alignment, timing, used, otherS);
+  }
 
   /** The time of an event in each trial, s, by the rules for the event that trials are aligned to; NaN where it did not happen. */
   double[] eventS(String column) {
@@ -54,69 +48,47 @@ record SignalWindows(AttributeTable table, double[] unitsS, String alignment, Ti
     return timesS;
   }
 
-  /** The beginning of each window on the clock of the table, s. */
+  /** Whether the numbers of a column are in their trials only if they count from the beginning of each. */
+  boolean countsFromBeginnings(String column) {
+    Trials trials = new Trials(table, unitsS[used[0]]);
+    return trials.withoutPlaceholders(column).orElse(trials).withBeginnings(column).isPresent();
+  }
+
+  /** The beginning of the window of each trial that is used, on the clock of the signal, s. */
   double[] fromS() {
-    return Arrays.stream(eventS(alignment)).map(zeroS -> zeroS + timing.startS()).toArray();
+    return Arrays.stream(Vectors.select(eventS(alignment), used)).map(zeroS -> zeroS + timing.startS() - offsetS).toArray();
   }
 
   String session(int trial) {
     return table.textOr(SessionPart.COLUMN, trial, "");
   }
 
+  /** The sessions of the trials that are used. */
+  List<String> sessions() {
+    return Arrays.stream(used).mapToObj(this::session).distinct().toList();
+  }
+
+  /** Whether the trials of each session follow each other on one clock. */
+  boolean haveOneClock() {
+    double[] fromS = fromS();
+    return sessions().stream().allMatch(session -> {
+      double[] own = Vectors.select(fromS, Indices.where(used.length, i -> session(used[i]).equals(session)));
+      Arrays.sort(own);
+      return own[own.length - 1] - own[0] >= MIN_SPACING * (own.length - 1) * timing.lengthS();
+    });
+  }
+
   /** Refuses times that name no trial, unless the trials of each session have one clock. */
   void requireOneClock(SignalSource source, boolean namesSessions) {
-    List<String> sessions = Arrays.stream(used).mapToObj(this::session).distinct().toList();
-    if (sessions.size() > 1 && !namesSessions) {
+    if (sessions().size() > 1 && !namesSessions) {
       throw source.refusal("has one clock, but the recording has several sessions; give a table with the column session");
-    }
-    double[] fromS = fromS();
-    for (String session : sessions) {
-      double[] own = Vectors.select(fromS, Indices.where(used, trial -> session(trial).equals(session)));
-      Arrays.sort(own);
-      if (own[own.length - 1] - own[0] < MIN_SPACING * (own.length - 1) * timing.lengthS()) {
-        throw source.refusal("has one clock, but each trial has its own; give a table with the column trial, or an array of trials");
-      }
+    } else if (!haveOneClock()) {
+      throw source.refusal("has one clock, but each trial has its own; give a table with the column trial, or an array of trials");
     }
   }
 
-  /** Cuts a signal into the windows, which begin at {@code fromS} on the clock of the samples of their trial. */
-  Cut cut(SignalSource source, Signal signal, IntFunction<Samples> samples, double[] fromS) {
-    int steps = new SignalLayout(List.of(), timing).steps();
-    if (signal.events()) {
-      List<float[]> counts = Arrays.stream(used).mapToObj(trial -> samples.apply(trial).counts(fromS[trial], steps)).toList();
-      long withEvents = counts.stream().filter(each -> IntStream.range(0, each.length).anyMatch(i -> each[i] > 0)).count();
-      if (used.length > 1 && withEvents < MIN_SHARE_WITH_EVENTS * used.length) {
-        throw source.refusal("has events in only %d of %d windows. %s".formatted(withEvents, used.length, clockRule()));
-      }
-      return new Cut(signal, counts);
-    }
-    int[] uncovered = Indices.where(used, trial -> samples.apply(trial).gap(fromS[trial], fromS[trial] + timing.lengthS()).isPresent());
-    if (uncovered.length > 0) {
-      int trial = uncovered[0];
-      double toS = fromS[trial] + timing.lengthS();
-      String advice = 2 * uncovered.length > used.length ? clockRule() : "Fill the gaps, or leave these trials out with `keep_trials`";
-      throw source.refusal(
-          "does not cover %d of %d windows. That of trial %d goes from %s to %s, but %s. %s".formatted(
-              uncovered.length, used.length, trial + 1, Samples.seconds(fromS[trial]), Samples.seconds(toS),
-              samples.apply(trial).gap(fromS[trial], toS).orElseThrow(), advice));
-    }
-    requireSeconds(source, samples, fromS);
-    return new Cut(signal, Arrays.stream(used).mapToObj(trial -> samples.apply(trial).interpolated(fromS[trial], steps)).toList());
-  }
-
-  /** Times in a smaller unit may well cover the windows, with their first few samples. */
-  private void requireSeconds(SignalSource source, IntFunction<Samples> samples, double[] fromS) {
-    Map<Samples, DoubleSummaryStatistics> beginnings = new HashMap<>();
-    for (int trial : used) {
-      beginnings.computeIfAbsent(samples.apply(trial), _ -> new DoubleSummaryStatistics()).accept(fromS[trial]);
-    }
-    if (beginnings.entrySet().stream().anyMatch(
-        own -> own.getKey().spanS() > MAX_SPAN * (own.getValue().getMax() - own.getValue().getMin() + timing.lengthS()))) {
-      throw source.refusal("lasts over " + MAX_SPAN + " times as long as its trials. " + clockRule());
-    }
-  }
-
-  private String clockRule() {
+  /** The advice for a signal that seems to be on another clock. */
+  String clockRule() {
     return table.rows() == 1
         ? "Its times must be in seconds after the event that trials are aligned to"
         : ("Its times must be in seconds on the clock of %1$s. In a table, call them time_ms if they are in ms, or time_from_%1$s if they "
