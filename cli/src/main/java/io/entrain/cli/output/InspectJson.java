@@ -14,6 +14,8 @@ import io.entrain.recordings.session.BinnedRecording;
 import io.entrain.recordings.session.Note;
 import io.entrain.recordings.session.SpikeRecording;
 import io.entrain.recordings.session.reading.ReadingLog.Part;
+import io.entrain.recordings.signal.SignalOffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class InspectJson {
   private InspectJson() {}
 
   /** An object that describes a recording, or a file with its datasets. What is no complete recording has a {@code problem}. */
-  static ObjectNode of(InspectJob.Result result) {
+  static ObjectNode of(Path path, InspectJob.Result result) {
     ObjectNode json = switch (result.content()) {
       case InspectJob.DataDirectory _ -> JsonNodeFactory.instance.objectNode().put("format", "data directory");
       case InspectJob.Importable importable ->
@@ -50,6 +52,10 @@ final class InspectJson {
       case InspectJob.HintNeeded(String format, List<FileContent.Dataset> arrays, RuntimeException problem) ->
           datasets(format, new FileContent(Map.of(), arrays)).put("problem", problem.getMessage());
     };
+    for (SignalOffer signal : result.signals()) {
+      ObjectNode row = json.withArrayProperty("signals").addObject().put("source", InspectOutput.source(path, result, signal));
+      signal.kind().ifPresent(kind -> row.put("kind", kind.word()));
+    }
     return JobConsole.json(json, result.warnings());
   }
 

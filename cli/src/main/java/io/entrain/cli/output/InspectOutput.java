@@ -7,12 +7,14 @@ import io.entrain.hdf5.FileContent;
 import io.entrain.job.convert.InspectJob;
 import io.entrain.job.migration.OriginalDirectory;
 import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.Stimulation;
 import io.entrain.recordings.conversion.RecordingSource;
 import io.entrain.recordings.session.BinnedRecording;
 import io.entrain.recordings.session.SpikeRecording;
 import io.entrain.recordings.session.reading.ReadingLog.Part;
 import io.entrain.recordings.session.reading.Role;
+import io.entrain.recordings.signal.SignalOffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -34,7 +37,7 @@ public final class InspectOutput extends JobConsole {
 
   public void print(Path path, InspectJob.Result result) {
     if (!screen.isRead()) {
-      screen.result(InspectJson.of(result));
+      screen.result(InspectJson.of(path, result));
       return;
     }
     switch (result.content()) {
@@ -56,7 +59,7 @@ public final class InspectOutput extends JobConsole {
             .map(SafeText::printable).forEach(screen::line);
         content(datasets);
       }
-      case InspectJob.RecordedSession(RecordingSource source, double[] ratesHz) -> recording(source, ratesHz);
+      case InspectJob.RecordedSession(RecordingSource source, double[] ratesHz) -> recording(source, ratesHz, result.signals());
       case InspectJob.Table(AttributeTable table, boolean trials, RuntimeException problem) -> {
         (trials ? "table of trials, for 'entrain convert --trials'" : "table, but not a recording: " + problem.getMessage()).lines()
             .forEach(screen::line);
@@ -74,9 +77,22 @@ public final class InspectOutput extends JobConsole {
         ("To read it as a recording, 'inspect' and 'convert' need more information: " + problem.getMessage()).lines().forEach(screen::text);
       }
     }
+    if (!result.signals().isEmpty()) {
+      TextTable table = new TextTable("signal, for 'entrain convert --signals'", "kind");
+      result.signals().forEach(
+          signal -> table.add(SafeText.printable(source(path, result, signal)), signal.kind().map(SignalKind::text).orElse("not stated")));
+      table.lines().forEach(screen::line);
+    }
   }
 
-  private void recording(RecordingSource source, double[] ratesHz) {
+  /** The value of the option that reads a signal. That of a recording needs no file. */
+  static String source(Path path, InspectJob.Result result, SignalOffer signal) {
+    return result.content() instanceof InspectJob.RecordedSession
+        ? signal.part()
+        : path + (signal.part().isEmpty() ? "" : ":") + signal.part();
+  }
+
+  private void recording(RecordingSource source, double[] ratesHz, List<SignalOffer> signals) {
     screen.line(source.format());
     switch (source.recording()) {
       case SpikeRecording spikes -> {
@@ -98,7 +114,8 @@ public final class InspectOutput extends JobConsole {
     }
     columns("units", source.recording().units());
     columns("trials", source.recording().trials().table());
-    parts(source.parts());
+    Set<String> ofSignals = signals.stream().flatMap(signal -> signal.arrays().stream()).collect(Collectors.toSet());
+    parts(source.parts().stream().filter(part -> !ofSignals.contains(part.name())).toList());
   }
 
   private static String size(long bytes) {

@@ -21,23 +21,28 @@ import io.entrain.recordings.session.Recording;
 import io.entrain.recordings.session.SpikeRecording;
 import io.entrain.recordings.session.Trials;
 import io.entrain.recordings.session.format.RecordingFormat;
+import io.entrain.recordings.session.reading.ReadingLog.Part;
 import io.entrain.recordings.session.reading.ReadingOptions;
+import io.entrain.recordings.session.reading.Role;
+import io.entrain.recordings.signal.SignalOffer;
 import io.entrain.request.InspectRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Finds out what a file or folder is, and what it contains. */
 public final class InspectJob {
-  /** What was found. */
-  public record Result(Content content, List<Warning> warnings) {}
+  /** What was found. {@code signals}: those that the file offers to a conversion. */
+  public record Result(Content content, List<SignalOffer> signals, List<Warning> warnings) {}
 
   /** What a file or folder is. */
   public sealed interface Content {}
@@ -66,7 +71,21 @@ public final class InspectJob {
   private InspectJob() {}
 
   public static Result run(InspectRequest request, JobContext context) {
-    return context.run(reporter -> new Result(content(request.path, new ReadingHints(request.reading), reporter), reporter.warnings()));
+    return context.run(reporter -> {
+      Content content = content(request.path, new ReadingHints(request.reading), reporter);
+      return new Result(content, signals(request.path, content), reporter.warnings());
+    });
+  }
+
+  private static List<SignalOffer> signals(Path path, Content content) {
+    return switch (content) {
+      case RecordedSession session -> SignalOffer.in(
+          path, session.source.parts().stream().filter(part -> part.role() != Role.NOT_USED).map(Part::name).collect(Collectors.toSet()));
+      case HintNeeded _ when RecordingFormat.isTable(path) -> SignalOffer.in(AttributeCsv.read(path));
+      case OtherFile _, HintNeeded _ -> SignalOffer.in(path, Set.of());
+      case Table table when !table.trials -> SignalOffer.in(table.table);
+      default -> List.of();
+    };
   }
 
   private static Content content(Path path, ReadingHints hints, Reporter reporter) {
