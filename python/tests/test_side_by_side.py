@@ -17,7 +17,7 @@ from typing import Any, Callable, Dict, Iterator, List, Set
 from unittest import mock
 
 import numpy as np
-from test_embedding import RATES, small
+from test_embedding import SMALL, small
 from test_recordings import TABLE, session
 
 import entrain_client as entrain
@@ -45,7 +45,9 @@ def study() -> entrain.CrossValidation:
 
 
 def embedded(trials: int = 10) -> entrain.EmbeddedNetwork:
-    return entrain.embed("embedded", RATES, **small(nloops=80, trials=trials))
+    """The ramps are so steep that a small network explains half of them."""
+    rates = 20 * (1 + 0.9 * np.linspace(-1, 1, 20)[None, :, None] * np.resize([1, -1], 20))
+    return entrain.embed("embedded", rates, **small(nloops=30, trials=trials, set={**SMALL["set"], "LX": 32}))
 
 
 def convert(target: str, end_s: float = 0.5, replace: bool = False) -> entrain.Recording:
