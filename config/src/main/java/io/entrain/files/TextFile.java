@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
@@ -25,13 +26,13 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * Opens a file in the encoding that juniversalchardet detects. Reading throws a {@link DataFileException} at bytes that are no text in
-   * it. The library's own reader would replace them, so that different labels could become equal.
+   * Opens a file as UTF-8 if it is valid in it, and otherwise in the encoding that juniversalchardet detects. Reading throws a {@link
+   * DataFileException} at bytes that are no text in that. The library's own reader would replace them, so that labels could become equal.
    *
    * @param notes receives a note if the encoding is not one of Unicode, because it is then a guess
    */
   public static BufferedReader open(Path file, Consumer<String> notes) throws IOException {
-    Charset charset = named(UniversalDetector.detectCharset(file));
+    Charset charset = isUtf8(file) ? StandardCharsets.UTF_8 : named(UniversalDetector.detectCharset(file));
     if (!charset.name().matches("UTF-.*|US-ASCII")) {
       notes.accept(file + " is read as " + charset + "; if letters in its labels are wrong, save it as 'CSV UTF-8'");
     }
@@ -45,6 +46,16 @@ public final class TextFile {
         }
       }
     });
+  }
+
+  /** Detectors weigh statistics, or read only the beginning, so each of them takes some tables in UTF-8 for something else. */
+  private static boolean isUtf8(Path file) throws IOException {
+    try (BufferedReader reader = Files.newBufferedReader(file)) {
+      reader.transferTo(Writer.nullWriter());
+      return true;
+    } catch (CharacterCodingException _) {
+      return false;
+    }
   }
 
   /** Reads a whole file that Entrain has written, and that therefore is in UTF-8. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,5 +83,15 @@ class TextFileTest {
   void shouldReadTheLastWholeLines(int bytes, String lines) throws IOException {
     Path file = Files.writeString(directory.resolve("t.log"), "one\ntwo\nthree\n");
     assertThat(String.join("|", TextFile.lastLines(file, bytes))).isEqualTo(lines);
+  }
+
+  @Test
+  void shouldReadAnyValidUtf8AsUtf8() throws IOException {
+    Random random = new Random(1);
+    for (int table = 0; table < 200; table++) {
+      String word = table == 0 ? "\u8AA4" : Character.toString(random.nextInt(0xA0, table % 2 == 0 ? 0x800 : 0xD800));
+      assertThat(read("outcome\n" + word + "\n" + "ok\n".repeat(random.nextInt(40)), "UTF-8")).startsWith("outcome|" + word);
+    }
+    assertThat(notes).isEmpty();
   }
 }

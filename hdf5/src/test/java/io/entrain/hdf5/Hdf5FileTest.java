@@ -52,7 +52,8 @@ class Hdf5FileTest {
   void shouldReadBytesAsUtf8AndRefuseOthers() {
     try (Hdf5File file = Hdf5File.open(fixture("hdf5-2.h5"))) {
       assertThat(file.texts("utf8")).containsExactly("Gr\u00F6\u00DFe");
-      assertThatThrownBy(() -> file.texts("latin1")).isInstanceOf(DataFileException.class).hasMessageContaining("save it as UTF-8");
+      assertThatThrownBy(() -> file.texts("latin1")).isInstanceOf(DataFileException.class).hasMessageContaining("save it as UTF-8")
+          .hasMessageContaining("decode('latin-1')").hasMessageNotContaining("Excel");
     }
   }
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +87,7 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       return type.startsWith("U")
           ? new String(bytes, bigEndian ? StandardCharsets.UTF_32BE : StandardCharsets.UTF_32LE).replace("\0", "")
           : TextBytes.decode(bytes);
-    } catch (CharacterCodingException e) {
+    } catch (IOException e) {
       throw new DataFileException(header.file(), header.what(), IoFailures.reason(e), e);
     }
   }

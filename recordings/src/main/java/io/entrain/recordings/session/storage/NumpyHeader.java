@@ -41,7 +41,7 @@ record NumpyHeader(Path file, String what, Map<String, String> types, boolean fo
     if (length < 0 || length > MAX_BYTES) {
       throw new DataFileException(file, what, "is damaged: its header has " + length + " bytes");
     }
-    String text = new String(exactly(file, what, in, length), StandardCharsets.ISO_8859_1);
+    String text = new String(exactly(file, what, in, length), start.charAt(6) < 3 ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8);
     Matcher type = TYPE.matcher(text);
     Matcher order = ORDER.matcher(text);
     Matcher shape = SHAPE.matcher(text);
