@@ -260,7 +260,7 @@ public final class CalibrationStage {
     }
     RecordingFile rates = new RecordingFile(Objects.requireNonNull(provenance.sources()).targetFiles().getFirst());
     TrainingSet training = TrainingSet.of(rates, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of());
-    CellTypes types = CellTypes.of(training.description().neurons(), fit == null ? null : fit.excitatory);
+    CellTypes types = CellTypes.ofStored(training.description().neurons(), fit == null ? null : fit.excitatory);
     Draft simulated = currents ? StimulationCurrents.addTo(draft, training.description(), types) : draft;
     Optional<StimulationWeights> weights = design.start().stimulations()
         ? Optional.of(new StimulationWeights(simulated, LearnedStimulation.of(training), types))

@@ -75,7 +75,7 @@ final class EffectReview {
     recording.filter(file -> file.hasTrials() && file.session().neurons().rows() == RecordedUnits.of(stored.config()).count())
         .ifPresent(file -> {
           AttributeTable units = file.session().neurons();
-          CellTypes types = CellTypes.of(units, Objects.requireNonNullElse(stored.provenance().fit(), new FitSpec()).excitatory);
+          CellTypes types = CellTypes.ofStored(units, Objects.requireNonNullElse(stored.provenance().fit(), new FitSpec()).excitatory);
           for (SessionTrials session : file.trials(Objects.requireNonNullElse(stored.provenance().heldOutFold(), 0))) {
             byName.put(session.part().name(), new PerturbationTrials(session, stimulations, units, types, this::simulate));
           }

@@ -231,18 +231,38 @@ public final class AttributeTable implements Condition.Columns {
    * Whether each row satisfies a {@link Condition}, or is in a list such as {@code rows 1:16,20}.
    *
    * @param option where the condition comes from, for messages
-   * @throws ConfigException if it is not a condition on the columns of this table
+   * @throws ConfigException if it is not a condition on the columns of this table, or compares one with a text that no row has
    */
   public boolean[] matching(String option, String condition) {
+    boolean[] matches = matchingAsPart(option, condition);
+    requireKnownValues(option, condition);
+    return matches;
+  }
+
+  /** Refuses a condition that compares a column with a text that no row has. */
+  public void requireKnownValues(String option, String condition) {
+    try {
+      Condition.requireKnownValues(condition, this);
+    } catch (ValueException e) {
+      throw refusal(option, condition, e);
+    }
+  }
+
+  private static ConfigException refusal(String option, String condition, ValueException cause) {
+    return new ConfigException(option + " " + condition + ": " + cause.getMessage(), cause);
+  }
+
+  /** As {@link #matching}, if this table is a part, such as one session. The caller must {@link #requireKnownValues} of the whole. */
+  public boolean[] matchingAsPart(String option, String condition) {
     Matcher list = ROWS.matcher(condition.strip());
     if (list.matches()) {
       return listed(option, list.group(1), list.group(2));
     }
     Predicate<UnaryOperator<String>> test;
     try {
-      test = Condition.parse(condition, this);
+      test = Condition.parseForPart(condition, this);
     } catch (ValueException e) {
-      throw new ConfigException(option + " " + condition + ": " + e.getMessage(), e);
+      throw refusal(option, condition, e);
     }
     boolean[] matches = new boolean[rows];
     for (int row = 0; row < rows; row++) {
@@ -263,9 +283,9 @@ public final class AttributeTable implements Condition.Columns {
     return chosen;
   }
 
-  /** The rows that are {@link #matching}. */
+  /** The rows that are {@link #matchingAsPart}. */
   public int[] rowsMatching(String option, String condition) {
-    boolean[] matches = matching(option, condition);
+    boolean[] matches = matchingAsPart(option, condition);
     return Indices.where(rows, row -> matches[row]);
   }
 }

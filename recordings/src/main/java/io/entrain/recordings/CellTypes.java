@@ -11,11 +11,21 @@ import org.jspecify.annotations.Nullable;
  * @param signs of each neuron: 1 excites, -1 inhibits, 0 is not known; not copied
  */
 public record CellTypes(int[] signs) {
+  private static final String OPTION = "`excitatory`";
+
   /** {@code excitatory}: a condition on the neurons; null if no types are given. */
   public static CellTypes of(AttributeTable neurons, @Nullable String excitatory) {
+    if (excitatory != null) {
+      neurons.requireKnownValues(OPTION, excitatory);
+    }
+    return ofStored(neurons, excitatory);
+  }
+
+  /** The same for the condition that a fit has recorded, which is never refused for its texts. */
+  public static CellTypes ofStored(AttributeTable neurons, @Nullable String excitatory) {
     int[] signs = new int[neurons.rows()];
     if (excitatory != null) {
-      boolean[] matches = neurons.matching("`excitatory`", excitatory);
+      boolean[] matches = neurons.matchingAsPart(OPTION, excitatory);
       Arrays.setAll(signs, neuron -> matches[neuron] ? 1 : -1);
     }
     return new CellTypes(signs);

@@ -53,6 +53,7 @@ public final class Condition {
   private final List<String> compared = new ArrayList<>();
   /** The columns that were found to have no misspelt numbers. */
   private final Set<String> numeric = new HashSet<>();
+  private final List<ComparedValue> values = new ArrayList<>();
 
   /** The columns of a table. */
   public interface Columns {
@@ -65,6 +66,29 @@ public final class Condition {
 
     /** The cells of a column that exists. */
     List<String> texts(String column);
+  }
+
+  /** A table without rows, in which every name is a column. */
+  private record AnyColumns() implements Columns {
+    @Override
+    public List<String> columns() {
+      return List.of();
+    }
+
+    @Override
+    public boolean has(String column) {
+      return !column.equals("true") && !column.equals("false");
+    }
+
+    @Override
+    public boolean isBoolean(String column) {
+      return true;
+    }
+
+    @Override
+    public List<String> texts(String column) {
+      return List.of();
+    }
   }
 
   /** One side of a comparison. */
@@ -99,13 +123,43 @@ public final class Condition {
   /**
    * Parses a condition. The result tests a row, given as a function from the name of a column to its cell.
    *
-   * @throws ValueException if the text is not a condition on these columns
+   * @throws ValueException if the text is not a condition on these columns, or compares one with a text that no row has
    */
   public static Predicate<UnaryOperator<String>> parse(String text, Columns columns) throws ValueException {
-    Condition condition = new Condition(text, columns);
-    Predicate<UnaryOperator<String>> test = condition.either();
-    if (!condition.scanner.atEnd()) {
-      throw condition.scanner.unexpected();
+    Predicate<UnaryOperator<String>> test = parseForPart(text, columns);
+    requireKnownValues(text, columns);
+    return test;
+  }
+
+  /** As {@link #parse}, for some rows of a table, which may lack a text that others have. */
+  public static Predicate<UnaryOperator<String>> parseForPart(String text, Columns columns) throws ValueException {
+    return new Condition(text, columns).whole();
+  }
+
+  /** Refuses a comparison with a value that no row has. Other mistakes, such as an unknown column, are left to parsing. */
+  public static void requireKnownValues(String text, Columns columns) throws ValueException {
+    for (ComparedValue value : comparedValues(text)) {
+      if (columns.has(value.column())) {
+        value.requireIn(columns.texts(value.column()));
+      }
+    }
+  }
+
+  /** The values that a condition compares with columns by {@code ==} or {@code !=}; those before its first mistake if it has one. */
+  public static List<ComparedValue> comparedValues(String text) {
+    Condition condition = new Condition(text, new AnyColumns());
+    try {
+      condition.whole();
+    } catch (ValueException _) {
+      // parsing it with the real columns gives a better message
+    }
+    return condition.values;
+  }
+
+  private Predicate<UnaryOperator<String>> whole() throws ValueException {
+    Predicate<UnaryOperator<String>> test = either();
+    if (!scanner.atEnd()) {
+      throw scanner.unexpected();
     }
     return test;
   }
@@ -240,14 +294,18 @@ public final class Condition {
     if (left instanceof Operand.Negated || right instanceof Operand.Negated) {
       return order(left, right, position, sign -> sign == 0);
     }
-    return row -> {
-      String a = left.in(row);
-      String b = right.in(row);
-      if (quoted && !Double.isNaN(number(a) + number(b))) {
-        return withoutZeroFraction(a).equals(withoutZeroFraction(b));
-      }
-      return a.equals(b) || compare(a, b) == 0;
-    };
+    if (compared.size() == 1) {
+      values.add(new ComparedValue(compared.getFirst(), (left instanceof Operand.Column ? right : left).in(_ -> ""), quoted));
+    }
+    return row -> areEqual(left.in(row), right.in(row), quoted);
+  }
+
+  /** {@code quoted}: whether one of the values is in quotation marks. */
+  static boolean areEqual(String a, String b, boolean quoted) {
+    if (quoted && !Double.isNaN(number(a) + number(b))) {
+      return withoutZeroFraction(a).equals(withoutZeroFraction(b));
+    }
+    return a.equals(b) || compare(a, b) == 0;
   }
 
   /** {@code holds}: tests the result of {@link #compare}. */
@@ -291,7 +349,7 @@ public final class Condition {
   }
 
   /** As {@link #numberOrTruth}, and also for infinity as programs write it. */
-  private static double value(String cell) {
+  static double value(String cell) {
     if (INFINITY.matcher(cell).matches()) {
       return cell.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
     }

@@ -41,12 +41,12 @@ class ConditionTest {
     }
 
     boolean satisfies(String condition) throws ValueException {
-      return Condition.parse(condition, this).test(cells::get);
+      return Condition.parseForPart(condition, this).test(cells::get);
     }
   }
 
   private static boolean test(String condition) throws ValueException {
-    return Condition.parse(condition, ROW).test(ROW.cells()::get);
+    return Condition.parseForPart(condition, ROW).test(ROW.cells()::get);
   }
 
   @Test
@@ -198,5 +198,25 @@ class ConditionTest {
     assertThatThrownBy(() -> test("area < 'ALM'")).hasMessageContaining("only be compared with == and !=");
     assertThatThrownBy(() -> test("id == 1 id")).hasMessageContaining("unexpected 'i'");
     assertThatThrownBy(() -> test("!".repeat(1000) + "id == 1")).hasMessageContaining("nested too deeply");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"outcome != 'Error'", "'Error' == outcome", "n > 1 or not (outcome == 'error' || outcome == \"Error\")"})
+  void shouldRefuseATextThatNoRowHas(String condition) {
+    assertThatThrownBy(() -> Condition.parse(condition, new Row(Map.of("outcome", "error", "n", "2"))))
+        .hasMessage("no row has 'Error' in outcome; its values are 'error'");
+  }
+
+  @Test
+  void shouldRefuseANumberForAColumnOfWords() {
+    assertThatThrownBy(() -> Condition.parse("correct != false", new Row(Map.of("correct", "F"))))
+        .hasMessage("no row has a number or a truth value in correct; its values are 'F'");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"outcome != ''", "n != 7", "n == '2'", "hit == 'true'", "outcome != hit", "empty != 1"})
+  void shouldAcceptAComparisonThatNeedsNoUnknownText(String condition) throws ValueException {
+    Row row = new Row(Map.of("outcome", "error", "n", "2.0", "hit", "True", "empty", ""));
+    assertThat(Condition.parse(condition, row).test(row.cells()::get)).isTrue();
   }
 }

@@ -55,7 +55,7 @@ public final class Choice {
 
   /** Drops the rows of a table that do not match a filter expression, which an option gives. */
   void filter(AttributeTable table, String option, String condition) {
-    boolean[] matching = table.matching(option, condition);
+    boolean[] matching = table.matchingAsPart(option, condition);
     exclude(row -> !matching[row], "not " + condition);
   }
 

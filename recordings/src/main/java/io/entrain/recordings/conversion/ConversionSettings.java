@@ -55,6 +55,16 @@ public record ConversionSettings(
         alignment, otherWindow, binWidthS, smoothing, units, trials, conditions, folds, others, silence);
   }
 
+  /** Refuses a filter that compares with a text which no row has. The tables must be those of all sessions, since one may lack a text. */
+  void requireKnownValues(AttributeTable allUnits, AttributeTable allTrials) {
+    units.ifPresent(filter -> allUnits.requireKnownValues("--keep-units", filter));
+    trials.ifPresent(filter -> allTrials.requireKnownValues("--keep-trials", filter));
+    for (StimulatedTrials each : stimulations) {
+      allUnits.requireKnownValues(each.option(), each.units());
+      allTrials.requireKnownValues(each.option(), each.trials());
+    }
+  }
+
   /** Whether a filter expression has the name of a column. */
   static boolean mentions(Optional<String> filter, String column) {
     return Stream.of(filter.orElse("").split("[^\\p{L}\\p{Nd}_]+")).anyMatch(column::equalsIgnoreCase);

@@ -202,6 +202,7 @@ public record RecordingSource(
    */
   public Conversion convert(String program, ConversionSettings settings, ProgressListener progress) {
     try {
+      settings.requireKnownValues(recording.units(), recording.trials().table());
       List<Note> found = new ArrayList<>();
       SessionRows.whyUnused(recording).map(Note::finding).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);

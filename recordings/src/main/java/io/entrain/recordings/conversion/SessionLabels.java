@@ -2,6 +2,7 @@ package io.entrain.recordings.conversion;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.EqualValues;
+import io.entrain.config.expression.ComparedValue;
 import io.entrain.config.expression.Condition;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.SessionPart;
@@ -11,32 +12,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Gives the labels of all sessions one spelling, so that {@code Left} in one and {@code left} in another select the same trials. */
 final class SessionLabels {
   /** These columns have names, which stay as they are. */
   private static final Set<String> NAMES = Set.of("id", "name", "source", SessionPart.COLUMN);
-  private static final Pattern COMPARISON = Pattern.compile("([\\p{L}\\p{Nd}_]++)\\s*[=!]=\\s*(['\"])(.*?)\\2");
 
   private SessionLabels() {}
 
   /** Returns one session with the letter case that the filter expressions use for its labels. */
   static Recording spelledAsIn(ConversionSettings settings, Recording session) {
-    StringJoiner filters = new StringJoiner(" ").add(settings.trials().orElse("")).add(settings.units().orElse(""));
-    settings.stimulations().forEach(each -> filters.add(each.trials()).add(each.units()));
-    return session.withUnits(spelledAsIn(filters.toString(), session.units()))
-        .withTrialTable(spelledAsIn(filters.toString(), session.trials().table()));
+    return session.withUnits(spelledAsIn(settings, session.units())).withTrialTable(spelledAsIn(settings, session.trials().table()));
   }
 
-  private static AttributeTable spelledAsIn(String filters, AttributeTable table) {
+  /** The same for a table of units or trials. */
+  static AttributeTable spelledAsIn(ConversionSettings settings, AttributeTable table) {
+    Stream<String> ofStimulations = settings.stimulations().stream().flatMap(each -> Stream.of(each.trials(), each.units()));
+    List<ComparedValue> compared = Stream.of(settings.trials().stream(), settings.units().stream(), ofStimulations).flatMap(each -> each)
+        .flatMap(filter -> Condition.comparedValues(filter).stream()).toList();
     AttributeTable result = table;
     for (String column : table.columns()) {
-      List<String> literals = COMPARISON.matcher(filters).results().filter(found -> found.group(1).equalsIgnoreCase(column))
-          .map(found -> found.group(3)).filter(text -> Double.isNaN(Condition.numberOrTruth(text))).toList();
+      List<String> literals = compared.stream().filter(each -> each.column().equalsIgnoreCase(column)).map(ComparedValue::value)
+          .filter(text -> Double.isNaN(Condition.numberOrTruth(text))).toList();
       if (!literals.isEmpty() && !NAMES.contains(column)) {
         result = new EqualValues(List.of(literals, table.texts(column))).canonical(result, column);
       }

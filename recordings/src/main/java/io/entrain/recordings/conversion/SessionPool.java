@@ -69,6 +69,9 @@ public record SessionPool(
     IntConsumer advanced = done -> progress.advanced(PHASE, done, inputs.size());
     List<Converted> first = SessionPart.map(inputs, input -> convert(input, settings, UnaryOperator.identity()), advanced);
     requireTrials(first);
+    settings.requireKnownValues(
+        AttributeTable.concatenate(first.stream().flatMap(each -> each.sessions.stream()).map(session -> session.units().table()).toList()),
+        AttributeTable.concatenate(first.stream().map(each -> SessionLabels.spelledAsIn(settings, each.trials.table())).toList()));
     SessionNotes notes = new SessionNotes();
     List<Converted> all = harmonised(first, advanced, note -> notes.add("", note));
     all.forEach(each -> each.notes.forEach(note -> notes.add(each.input.name, note)));

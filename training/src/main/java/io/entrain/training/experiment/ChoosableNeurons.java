@@ -5,12 +5,10 @@ import io.entrain.attributes.RowList;
 import io.entrain.config.ConfigException;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.expression.Condition;
-import io.entrain.files.SafeText;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.TestResults;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -27,8 +25,6 @@ public final class ChoosableNeurons {
   private static final String FEED_FORWARD = "feedforward";
 
   private static final Pattern LIST = Pattern.compile(RowList.FORM);
-
-  private static final int MAX_LISTED = 12;
 
   private final AttributeTable table;
   private final PopulationConfig population;
@@ -93,7 +89,7 @@ public final class ChoosableNeurons {
     }
     if (chosen.isEmpty()) {
       String hint = units.hiddenCount() > 0 ? "; role == 'hidden' selects the hidden neurons" : "";
-      throw new ConfigException(option + " " + condition + ": selects no neuron" + valuesOfColumns(condition) + hint);
+      throw new ConfigException(option + " " + condition + ": selects no neuron" + hint);
     }
     return chosen;
   }
@@ -120,20 +116,6 @@ public final class ChoosableNeurons {
     ConnectionRule rule = ConnectionRule.of(option, table, condition);
     int end = names(condition, "from." + FEED_FORWARD) ? table.rows() : units.allNeurons();
     return (from, to) -> from < end && rule.permits(from, rule.group(to));
-  }
-
-  /** The values of the columns of texts that a condition names. */
-  private String valuesOfColumns(String condition) {
-    StringBuilder text = new StringBuilder();
-    for (String column : table.columns()) {
-      if (names(condition, column) && !table.isBoolean(column)) {
-        List<String> values = IntStream.range(0, table.rows()).filter(row -> Double.isNaN(table.number(column, row)))
-            .mapToObj(row -> table.text(column, row)).filter(value -> !value.isEmpty() && !value.equals(Condition.NOT_APPLICABLE))
-            .distinct().toList();
-        text.append(values.isEmpty() ? "" : "; " + column + " has the values " + SafeText.list(values, MAX_LISTED, SafeText::quoted));
-      }
-    }
-    return text.toString();
   }
 
   private static boolean names(String condition, String column) {
