@@ -248,6 +248,18 @@ def calcium() -> None:
         f["params/data/fr"] = 10
 
 
+def regions() -> None:
+    """Traces of the regions 3, 1 and 2 of the second of two planes in an NWB file. suite2p has rejected its region 1."""
+    with h5py.File("regions.nwb", "w") as f:
+        for plane, cells_of_plane in (("first", [0, 1, 0, 0]), ("second", [0, 0, 1, 1])):
+            f[f"processing/ophys/ImageSegmentation/{plane}/id"] = np.arange(4)
+            f[f"processing/ophys/ImageSegmentation/{plane}/iscell"] = np.c_[cells_of_plane, np.full(4, 0.5)]
+        series = f.create_group("processing/ophys/Deconvolved/second")
+        series["data"] = np.eye(10, 3)
+        series.create_dataset("rois", data=[3, 1, 2]).attrs["table"] = f["processing/ophys/ImageSegmentation/second"].ref
+        series.create_dataset("starting_time", data=0.0).attrs["rate"] = 10.0
+
+
 def links() -> None:
     """Spikes and trials that are links, also to another file; a table of records, categories of pandas, and packed rates of netCDF."""
     with h5py.File("linked-events.h5", "w") as f:
@@ -298,4 +310,5 @@ alf()
 phy()
 spikeinterface()
 calcium()
+regions()
 links()

@@ -300,6 +300,13 @@ public final class Hdf5File implements AutoCloseable {
     });
   }
 
+  /** The address of a member of the group that an attribute refers to; empty if there is no such attribute or member. */
+  public OptionalLong memberOfAttribute(String node, String attribute, String member) {
+    return LibraryCall.read(path, "attribute " + attribute + " of " + node, () -> {
+      return attributesOf(node).value(attribute).orElse("") instanceof Long address ? objects.in(address, member) : OptionalLong.empty();
+    });
+  }
+
   /** All attributes of the root that are numbers or strings, as text. */
   Map<String, String> attributes() {
     return LibraryCall.read(path, "attributes of /", () -> {

@@ -12,7 +12,6 @@ import io.entrain.recordings.Stimulation;
 import io.entrain.recordings.TrialRates;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import io.entrain.recordings.session.BinnedRecording;
-import io.entrain.recordings.session.Meaning;
 import io.entrain.recordings.session.Note;
 import io.entrain.recordings.session.Recording;
 import io.entrain.recordings.session.SpikeRecording;
@@ -143,7 +142,7 @@ public final class Converter {
     choice.dropIf(
         unit -> completeRows.get(unit).cardinality() < timing.rows(),
         "not observed in a part of the window" + (plan.folds() > 1 ? " of a fold" : ""));
-    dropNoise(units, choice);
+    RejectedUnits.drop(units, settings.units(), choice);
     settings.units().ifPresent(condition -> choice.filter(units, "--keep-units", condition));
     if (choice.kept().length == 0) {
       throw NothingLeft.refusal("no unit is left: " + choice.dropped().keySet() + advice(completeRows));
@@ -156,19 +155,6 @@ public final class Converter {
               + "--keep-units \"id != ''\" leaves them out");
     }
     return choice;
-  }
-
-  /** Leaves out the clusters that were labelled as noise, unless the filter of the user decides by these labels. */
-  private void dropNoise(AttributeTable units, Choice choice) {
-    List<String> columns = Meaning.QUALITY.all(units.columns());
-    if (columns.stream().anyMatch(column -> ConversionSettings.mentions(settings.units(), column))) {
-      return;
-    }
-    for (int unit : choice.kept()) {
-      columns.stream().filter(column -> !units.text(column, unit).isEmpty()).findFirst()
-          .filter(column -> units.text(column, unit).equalsIgnoreCase("noise"))
-          .ifPresent(column -> choice.drop(unit, "labelled as noise in " + column));
-    }
   }
 
   /** If no unit was observed in the whole window, names the longest one in which some unit was, and the folds that may help. */

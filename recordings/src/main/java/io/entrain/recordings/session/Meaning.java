@@ -58,6 +58,10 @@ public enum Meaning {
 
   /** The label that a sorter or a person gave to a unit, such as {@code good} or {@code noise}. */
   QUALITY,
+  /** Whether a program or a person has accepted a unit or an imaged region as a cell. */
+  ACCEPTED,
+  /** The opposite. */
+  REJECTED,
   /** The number of a trial, in a table of trials. */
   TRIAL,
   BEGINNING_OF_TRIAL,

@@ -201,7 +201,7 @@ record ArrayBins(
       throws IOException {
     AttributeTable described =
         AreaColumn.added(descriptions.units(axes.length(Axes.UNIT, table.shape()), false).with(fields.without("id")));
-    AttributeTable units = pynapple.isPresent() ? pynapple.get().named(described, log) : described;
+    AttributeTable units = CellDecisions.added(pynapple.isPresent() ? pynapple.get().named(described, log) : described, array, arrays, log);
     ReadingOptions known = withValues(table.values()).withAxes(axes.toString());
     if (times.isEmpty() && known.values().equals(Optional.of(Values.DECONVOLVED))) {
       known.binWidthS().ifPresent(frameS -> requireExactFrames(frameS, axes.length(Axes.TIME, table.shape())));

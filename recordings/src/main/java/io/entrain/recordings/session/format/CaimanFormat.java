@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Results that CaImAn saved as HDF5: deconvolved traces (cells, frames) in {@code estimates/S}, the numbers of accepted cells in {@code
@@ -39,24 +41,27 @@ final class CaimanFormat implements RecordingFormat {
   public Recording read(Path source, ReadingOptions options, ReadingLog log) throws IOException {
     try (Hdf5File file = Hdf5File.open(log.read(source))) {
       if (options.dataset().isPresent()) {
-        return ArrayFiles.recording(Hdf5Arrays.of(file, log), options, log);
+        Recording other = ArrayFiles.recording(Hdf5Arrays.of(file, log), options, log);
+        return other.units().rows() == file.shape(TRACES)[0] ? other.withUnits(withDecisions(other.units(), file, log)) : other;
       }
       log.use(TRACES, Role.ACTIVITY);
       log.use(FRAME_RATE, Role.SETTING);
-      log.use(ACCEPTED, Role.UNIT_COLUMN);
       log.ignore(file.datasets(), "activity is read from " + TRACES);
       NumericDataset traces = file.dataset(TRACES);
       BinnedTable table = new BinnedTable(TRACES, traces.shape(), traces.doubles());
       ReadingOptions known =
           options.forTraces(numbers(file, FRAME_RATE).map(rate -> rate[0]), traces.shape()[traces.shape().length - 1], log);
       AttributeTable units = AttributeTable.ofRows(table.units(known)).withNumbers("id", cell -> cell);
-      Optional<double[]> accepted = numbers(file, ACCEPTED);
-      if (accepted.isPresent()) {
-        units = units.withNumbers("accepted", cell -> Arrays.stream(accepted.get()).anyMatch(index -> index == cell) ? 1 : 0);
-        log.note("some components may be no cells; --keep-units \"accepted == 1\" leaves those out that CaImAn rejected");
-      }
-      return BinLayout.of(table, units, Trials.none(), Optional.empty(), known).read(log);
+      return BinLayout.of(table, withDecisions(units, file, log), Trials.none(), Optional.empty(), known).read(log);
     }
+  }
+
+  private static AttributeTable withDecisions(AttributeTable units, Hdf5File file, ReadingLog log) {
+    return numbers(file, ACCEPTED).map(indices -> {
+      log.use(ACCEPTED, Role.UNIT_COLUMN);
+      Set<Double> accepted = Arrays.stream(indices).boxed().collect(Collectors.toSet());
+      return units.withNumbers("accepted", cell -> accepted.contains((double) cell) ? 1 : 0);
+    }).orElse(units);
   }
 
   /** The numbers of a dataset; empty if there is none, or a text that says so. */

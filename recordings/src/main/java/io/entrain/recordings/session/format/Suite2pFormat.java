@@ -85,7 +85,7 @@ final class Suite2pFormat implements RecordingFormat {
     Optional<Double> hz = frameRate(folder, log);
     log.use(TRACES, Role.ACTIVITY);
     decisions.ifPresent(_ -> log.use(CELLS, Role.UNIT_COLUMN));
-    AttributeTable units = cells(cells, decisions, (int) traces.shape()[0], log);
+    AttributeTable units = cells(cells, decisions, (int) traces.shape()[0]);
     return recording(new BinnedTable(TRACES, traces.shape(), traces.numbers()), units, hz, options, log);
   }
 
@@ -116,7 +116,7 @@ final class Suite2pFormat implements RecordingFormat {
     decisions.ifPresent(_ -> log.use(cells, Role.UNIT_COLUMN));
     log.ignore(file.names(), "activity is read from " + traces);
     BinnedTable table = new BinnedTable(traces, file.shape(traces), file.numbers(traces));
-    AttributeTable units = cells(file.path(), decisions, (int) table.shape()[0], log);
+    AttributeTable units = cells(file.path(), decisions, (int) table.shape()[0]);
     return Optional.of(recording(table, units, Arrays.stream(file.numbers(rate)).boxed().findFirst(), options, log));
   }
 
@@ -130,7 +130,7 @@ final class Suite2pFormat implements RecordingFormat {
     return BinLayout.of(traces, cells, Trials.none(), Optional.empty(), options.forTraces(hz, traces.shape()[1], log)).read(log);
   }
 
-  private static AttributeTable cells(Path file, Optional<double[]> decisions, int count, ReadingLog log) {
+  private static AttributeTable cells(Path file, Optional<double[]> decisions, int count) {
     AttributeTable units = AttributeTable.ofRows(count).withNumbers("id", cell -> cell);
     if (decisions.isEmpty()) {
       return units;
@@ -139,7 +139,6 @@ final class Suite2pFormat implements RecordingFormat {
     if (values.length != 2 * count) {
       throw new DataFileException(file, "has " + values.length + " values", "must have 2 for each of " + count + " cells");
     }
-    log.note("some regions may be no cells; --keep-units \"iscell == 1\" leaves those out that suite2p rejected");
     return units.withNumbers("iscell", cell -> values[2 * cell]).withNumbers("cell_probability", cell -> values[2 * cell + 1]);
   }
 }

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -90,6 +91,11 @@ public record LabelledSpikes(
         units = units.with(isPart && Meaning.SPIKE_SESSION.fits(KeyColumns.stem(column.name())) ? "session" : column.name(), texts);
         log.use(group + column.name(), isPart ? Role.SPIKE_UNITS : Role.UNIT_COLUMN);
       }
+    }
+    OptionalInt noise = ids.codeOfNoise();
+    if (noise.isPresent()) {
+      String[] codes = unit.cells(spike -> labels.unitOfSpike()[spike], units.rows()).orElse(new String[0]);
+      units = units.withNumbers("is_noise", row -> row < codes.length && Condition.number(codes[row]) == noise.getAsInt() ? 1 : 0);
     }
     return AreaColumn.added(units);
   }

@@ -19,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +33,8 @@ import java.util.stream.Stream;
 public final class SpikeIds {
   /** The arrays with which the systems of Blackrock and Tucker-Davis count the units of each electrode. */
   private static final Pattern SORT_CODES = Pattern.compile("Electrode,Unit|(?i:chan(nel)?s?,sort_?codes?)");
+  private static final int BLACKROCK_NOISE = 255;
+  private static final int TUCKER_DAVIS_OUTLIER = 31;
 
   /** A column with fewer spikes for each value names nothing. */
   private static final int MIN_SPIKES_PER_ID = 3;
@@ -175,8 +179,20 @@ public final class SpikeIds {
         .filter(this::dividesUnits).forEach(this::addToUnit);
     varying.stream().filter(column -> column.isCalled(Meaning.SPIKE_GROUP) && !given.isCondition(column.name())).filter(this::dividesUnits)
         .forEach(this::addToUnit);
-    varying.stream().filter(column -> spikes.areArrays() && SORT_CODES.matcher(column.name() + "," + spikes.unit().name()).matches())
-        .filter(this::dividesUnits).forEach(this::addToUnit);
+    varying.stream().filter(this::isElectrodeOfSortCodes).filter(this::dividesUnits).forEach(this::addToUnit);
+  }
+
+  private boolean isElectrodeOfSortCodes(SpikeLabels column) {
+    return spikes.areArrays() && SORT_CODES.matcher(column.name() + "," + spikes.unit().name()).matches();
+  }
+
+  /** The code that Blackrock gives to noise, or Tucker-Davis to outliers, if spikes have it and the numbers of units do not reach it. */
+  OptionalInt codeOfNoise() {
+    int code = spikes.unit().name().equals("Unit") ? BLACKROCK_NOISE : TUCKER_DAVIS_OUTLIER;
+    IntPredicate occurs = number -> spikes.unit().values().stream().anyMatch(value -> Condition.number(value) == number);
+    return spikes.columns().stream().anyMatch(this::isElectrodeOfSortCodes) && occurs.test(code) && !occurs.test(code - 1)
+        ? OptionalInt.of(code)
+        : OptionalInt.empty();
   }
 
   /** Whether a column that varies within units could tell different neurons apart. */

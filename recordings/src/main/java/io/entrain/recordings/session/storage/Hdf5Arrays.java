@@ -179,6 +179,14 @@ public record Hdf5Arrays(
     return columnMajor;
   }
 
+  /** The group of the table of NWB whose rows an array lists, with a slash at its end; empty if the array refers to none. */
+  public Optional<String> tableOf(String name) {
+    Place place = place(name);
+    return place.file().memberOfAttribute(place.path(), "table", "id").stream().boxed()
+        .flatMap(address -> place.file().names().stream().filter(each -> each.address() == address)).findFirst()
+        .map(id -> id.name().replaceFirst("[^/]*$", ""));
+  }
+
   /** An attribute as text; empty if the array has none of this name. */
   public Optional<String> attribute(String name, String attribute) {
     Place place = place(name);
