@@ -22,6 +22,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /** Converts one session: chooses its units, and computes their mean rates in all tasks and folds. */
@@ -50,8 +51,11 @@ public final class Converter {
     recording = withTrials(read, settings);
     TrialPlan all = TrialPlan.of(TrialTimes.of(recording, settings, new BitSet()), settings);
     observation = new Observation(all, settings.silence());
-    plan =
-        observation.emptyTrials().isEmpty() ? all : TrialPlan.of(TrialTimes.of(recording, settings, observation.emptyTrials()), settings);
+    Optional<Window> shorter = settings.window().isEmpty() ? observation.untilShortestTrial() : Optional.empty();
+    ConversionSettings known = settings.with(shorter.or(settings::window), settings.stimulations());
+    plan = observation.emptyTrials().isEmpty() && shorter.isEmpty()
+        ? all
+        : TrialPlan.of(TrialTimes.of(recording, known, observation.emptyTrials()), known);
     timing = plan.times().timing();
     reach = settings.smoothing().reach(timing.binWidthS());
     if (reach > MAX_SMOOTHED_BINS) {
@@ -59,8 +63,8 @@ public final class Converter {
           "--smooth: a kernel of %s s reaches over more than %d bins of %s ms; choose a narrower kernel, or a longer --bin"
               .formatted(ValueText.plain(settings.smoothing().widthS()), MAX_SMOOTHED_BINS, ValueText.plain(1000 * timing.binWidthS())));
     }
-    before = observation.binsWithData(plan.used(), reach, false);
-    after = observation.binsWithData(plan.used(), reach, true);
+    before = observation.binsWithData(plan, reach, false);
+    after = observation.binsWithData(plan, reach, true);
     RepeatedTrials.requireOtherActivity(plan);
     Window[] ownTimes = plan.windows().untilOtherFolds(plan.used(), plan.fold());
     rates = new UnitRates[recording.units().rows()];

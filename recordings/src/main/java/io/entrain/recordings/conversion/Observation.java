@@ -18,6 +18,8 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The activity in the windows of the trials, without the time in which units were not observed although the file does not say so: gaps in
- * all units, and units that drift in or out or were recorded in other sessions. The user must confirm such gaps.
+ * all units, trials that are shorter than their window, and units that drift in or out or were recorded in other sessions. The user must
+ * confirm such gaps.
  */
 final class Observation {
   /** Fewer units are not pooled to find gaps in the whole recording. */
@@ -56,6 +59,7 @@ final class Observation {
 
   private final BitSet emptyTrials = new BitSet();
   private final List<String> notes = new ArrayList<>();
+  private List<RecordedParts.Part> parts = List.of();
 
   /** Looks for gaps in the trials that a plan uses, unless the user says that silence is real. */
   Observation(TrialPlan plan, Silence silence) {
@@ -67,7 +71,50 @@ final class Observation {
     bounds = new Window[recording.units().rows()][task.length];
     if (silence != Silence.KEEP) {
       findGaps(times.inOrder(), Indices.all(bounds.length));
+      findShortTrials(plan);
     }
+  }
+
+  private void findShortTrials(TrialPlan plan) {
+    parts = RecordedParts.find(plan, Indices.where(times.inOrder(), trial -> !emptyTrials.get(trial)));
+    if (parts.isEmpty()) {
+      return;
+    }
+    Window common = commonTime();
+    List<String> ends = new ArrayList<>();
+    if (common.fromS() > times.window().fromS()) {
+      ends.add(String.format(Locale.ROOT, "before a time as late as %.2f s", common.fromS()));
+    }
+    if (common.toS() < times.window().toS()) {
+      ends.add(String.format(Locale.ROOT, "after a time as early as %.2f s", common.toS()));
+    }
+    String finding = "silent-ends: in %d of %d trials, no unit fires %s, as if they were shorter than the window"
+        .formatted(parts.stream().mapToInt(RecordedParts.Part::trial).distinct().count(), plan.used().length, String.join(" or ", ends));
+    if (!parts.stream().allMatch(RecordedParts.Part::certain)) {
+      silence.requireStated(finding);
+    }
+    notes.add(finding + ". This time counts as not observed. If the silence is real: --keep-silence");
+    int[] units = Indices.all(bounds.length);
+    parts.forEach(part -> restrict(part.trial(), part.recorded().fromS(), part.recorded().toS(), units));
+  }
+
+  /** The time around the event in which all trials were recorded, s. */
+  private Window commonTime() {
+    return new Window(
+        parts.stream().mapToDouble(part -> part.recorded().fromS() - times.zeroS()[part.trial()]).reduce(times.window().fromS(), Math::max),
+        parts.stream().mapToDouble(part -> part.recorded().toS() - times.zeroS()[part.trial()]).reduce(times.window().toS(), Math::min));
+  }
+
+  /** The window up to the end of the shortest trial, if trials were found to end in it. The end of the session does not count. */
+  Optional<Window> untilShortestTrial() {
+    return parts.stream().filter(part -> !part.certain() && part.recorded().toS() < times.toS(part.trial()))
+        .map(part -> Math.max(1, Math.round((part.recorded().toS() - times.fromS(part.trial())) / timing.binWidthS()))).min(Long::compare)
+        .map(rows -> new Window(timing.startS(), timing.timeS(rows.intValue())));
+  }
+
+  /** Whether some trials count as not observed at an end of their window. */
+  boolean hasShortTrials() {
+    return !parts.isEmpty();
   }
 
   private void findGaps(int[] trials, int[] units) {
@@ -204,8 +251,9 @@ final class Observation {
    *
    * @param reach the number of bins that smoothing needs
    */
-  int binsWithData(int[] trials, int reach, boolean after) {
-    IntToDoubleFunction spikes = distance -> spikesInRow(trials, after ? timing.rows() + distance - 1 : -distance);
+  int binsWithData(TrialPlan plan, int reach, boolean after) {
+    int[] trials = plan.used();
+    IntToDoubleFunction spikes = distance -> spikesInRow(trials, after ? plan.times().timing().rows() + distance - 1 : -distance);
     int bins = reach;
     while (silence != Silence.KEEP && bins > 0 && spikes.applyAsDouble(bins) == 0) {
       bins--;

@@ -29,9 +29,6 @@ final class SingleTrials {
   /** A time in which so many spikes would be expected has some of them. */
   private static final double MIN_MISSING_SPIKES = 50;
 
-  /** Spike times that were rounded leave a silence of up to this length at the ends of a window, s. */
-  private static final double RESOLUTION_S = 0.005;
-
   private final TrialPlan plan;
   private final TrialTimes times;
   private final Timing timing;
@@ -179,7 +176,7 @@ final class SingleTrials {
     if (!(times.recording() instanceof SpikeRecording spikes)) {
       return notes;
     }
-    double longestS = Math.max(RESOLUTION_S, MIN_MISSING_SPIKES * timing.lengthS() / range.getCount());
+    double longestS = Math.max(RecordedParts.RESOLUTION_S, MIN_MISSING_SPIKES * timing.lengthS() / range.getCount());
     List<String> ends = new ArrayList<>();
     if (range.getMin() > longestS) {
       ends.add(String.format(Locale.ROOT, "before %.2f s", timing.startS() + range.getMin()));
@@ -192,13 +189,13 @@ final class SingleTrials {
           "no unit fires in any trial " + String.join(" or ", ends)
               + ", as if nothing was recorded there. A network learns this silence; if it is not real, choose a shorter --window");
     }
-    // Trials that end early are too few for TrialSupport if they still count as observed.
+    // If trials that end early still count as observed, too few spikes are missing to tell.
     double[] stopS = spikes.trials().event(Trials.STOP);
     int[] early = Indices.where(trials, trial -> stopS[trial] + timing.binWidthS() < times.toS(trial));
     IntPredicate endsSilent = trial -> Arrays.stream(units).allMatch(
         unit -> spikes.first(unit, stopS[trial] + timing.binWidthS()) == spikes.first(unit, times.toS(trial))
             && spikes.observed().contains(unit, stopS[trial], times.toS(trial)));
-    if (silence != Silence.KEEP && early.length > 0 && Arrays.stream(early).allMatch(endsSilent)) {
+    if (silence != Silence.KEEP && !observation.hasShortTrials() && early.length > 0 && Arrays.stream(early).allMatch(endsSilent)) {
       notes.add(
           "short-trials: " + early.length + " trials end inside the window, and no unit fires after their end. This counts as "
               + "silence, and makes the rates too low; choose a shorter --window, or leave them out with --keep-trials");

@@ -82,7 +82,7 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
   }
 
   /** Whether each trial has its own clock, as opposed to the session or each of its blocks. */
-  boolean isListedByTrial() {
+  public boolean isListedByTrial() {
     return !hasOneClock() && !observed.isAlways() && observed.bounds()[0].length >= 2 * trials.count();
   }
 
