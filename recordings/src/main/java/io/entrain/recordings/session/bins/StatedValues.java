@@ -36,8 +36,12 @@ public final class StatedValues {
       return ofName(columns.getFirst(), values, options, log);
     } else if (options.values().isPresent() || kind(name).equals(Optional.of(Values.RATES)) && areCounts(values)) {
       return options;
+    } else if (kind(name).isPresent()) {
+      return ofName(name, values, options, log);
     }
-    return kind(name).isPresent() ? ofName(name, values, options, log) : ofWholeNumbers(values, options, log);
+    ReadingOptions known = ofWholeNumbers(values, options, log);
+    known.values().ifPresent(_ -> log.assume(Assumed.WHOLE_NUMBERS));
+    return known;
   }
 
   /** The options for a format in which whole numbers are counts by convention. */

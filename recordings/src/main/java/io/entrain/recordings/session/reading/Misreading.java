@@ -44,7 +44,10 @@ public final class Misreading {
 
   /** What the values of bins were taken for, if only a name or a convention says it. */
   public enum Assumed {
-    NOTHING, COUNTS, RATES
+    NOTHING, COUNTS, RATES,
+
+    /** Counts, only because the numbers are whole. */
+    WHOLE_NUMBERS
   }
 
   /**
@@ -135,11 +138,27 @@ public final class Misreading {
               + "they are with --values counts, rates or deconvolved",
           hz, binMs, hz / binned.binWidthS());
     }
+    if (assumed == Assumed.WHOLE_NUMBERS && hz <= HIGHEST_COUNTED_HZ) {
+      return finding(
+          binned.binWidthS() != 1 && mayBeRates(binned, all), "whole-numbers",
+          "the values may be numbers of spikes in bins of %s ms, which gives a mean rate of %.3g Hz, or rates in whole Hz with a mean of "
+              + "%.3g Hz; say which they are with --values",
+          binMs, hz, all.getAverage());
+    }
     return finding(
-        assumed != Assumed.NOTHING && hz > (assumed == Assumed.COUNTS ? HIGHEST_COUNTED_HZ : HIGHEST_HZ), "high-rates",
+        assumed != Assumed.NOTHING && hz > (assumed == Assumed.RATES ? HIGHEST_HZ : HIGHEST_COUNTED_HZ), "high-rates",
         "the mean rate of a unit would be %.0f Hz, because the activity is read as %s in bins of %s ms; say what it is with --values, or "
             + "how long the bins are with --source-bin",
         hz, assumed == Assumed.RATES ? "rates in Hz" : "numbers of spikes", binMs);
+  }
+
+  /** Whether whole numbers are as large or as variable as rates in Hz, or change less from bin to bin than numbers of spikes do. */
+  private static boolean mayBeRates(BinnedRecording binned, DoubleSummaryStatistics all) {
+    float[] counts = binned.counts();
+    int units = binned.units().rows();
+    double variance = IntStream.range(units, counts.length).mapToDouble(i -> counts[i] - counts[i - units]).filter(Double::isFinite)
+        .map(change -> change * change / 2).average().orElse(0);
+    return all.getSum() >= MANY_SPIKES && (Math.max(all.getAverage(), variance) >= LOWEST_MEAN_HZ || variance < all.getAverage() / 2);
   }
 
   private static Optional<Finding> shortTrials(Trials trials) {
