@@ -35,8 +35,7 @@ public final class Readings extends RuntimeException {
 
   private static final int MAX_REFUSED = 3;
 
-  private final transient List<String> questions = new ArrayList<>();
-  private final transient Set<String> askedFlags = new HashSet<>();
+  private final transient List<Asked> questions = new ArrayList<>();
   private final transient List<Reading> possible = new ArrayList<>();
   private final transient Set<Summary> results = new HashSet<>();
 
@@ -45,6 +44,9 @@ public final class Readings extends RuntimeException {
 
   private final long startNs = System.nanoTime();
   private int attempts;
+
+  /** A question for some flags, and the options that have led to it; none for the first one. */
+  private record Asked(String text, Set<String> flags, Map<String, String> earlier) {}
 
   /** The options that choose a reading, as in {@link Answer}, and what it gives. */
   public record Reading(Map<String, String> options, String outcome) {
@@ -92,7 +94,8 @@ public final class Readings extends RuntimeException {
   private Readings() {}
 
   /**
-   * Returns a refusal with the readings that settle it; or the refusal itself if it asks no question.
+   * Returns a refusal with the readings that settle it; or the refusal itself if it asks no question. If all readings fail for the same
+   * reason, the question does not matter yet, and only that reason is given.
    *
    * @param attempt reads the recording with further options
    */
@@ -103,6 +106,9 @@ public final class Readings extends RuntimeException {
     Readings readings = new Readings();
     readings.initCause(refusal);
     readings.answer(refusal, new Answer(Map.of(), Optional.empty()), attempt);
+    if (readings.possible.isEmpty() && readings.refused.size() == 1 && readings.refused.values().iterator().next().size() > 1) {
+      return new ConfigException(readings.refused.keySet().iterator().next(), refusal);
+    }
     Stream<String> lines = readings.possible.stream().map(reading -> "  " + reading.words() + " gives " + reading.outcome());
     return new ConfigException(
         Stream.of(readings.questions(), lines, readings.refusals()).flatMap(part -> part).collect(Collectors.joining("\n")), readings);
@@ -113,7 +119,7 @@ public final class Readings extends RuntimeException {
     List<Answer> answers = Question.in(refusal).map(Question::answers).orElse(List.of()).stream()
         .filter(answer -> Collections.disjoint(answer.options().keySet(), earlier.options().keySet())).toList();
     if (answers.isEmpty()) {
-      refused.computeIfAbsent(String.valueOf(refusal.getMessage()), _ -> new ArrayList<>()).add(new Reading(earlier.options(), "").words());
+      refused.computeIfAbsent(String.valueOf(refusal.getMessage()), _ -> new ArrayList<>()).add(words(earlier.example()));
       return;
     }
     int position = questions.size();
@@ -125,17 +131,22 @@ public final class Readings extends RuntimeException {
         continue;
       }
       try {
-        Summary summary = attempt.apply(answer.options());
+        Summary summary = attempt.apply(answer.example());
         if (results.add(summary)) {
-          possible.add(new Reading(answer.options(), summary.text()));
+          String example = answer.options().containsKey(Question.MEAN_RATE) ? " if HZ is " + Question.EXAMPLE_HZ : "";
+          possible.add(new Reading(answer.options(), summary.text() + example));
         }
       } catch (ConfigException | DataFileException e) {
         answer(e, answer, attempt);
       }
     }
-    if (earlier.options().isEmpty() || possible.size() > found && askedFlags.addAll(answers.getFirst().options().keySet())) {
-      questions.add(position, String.valueOf(refusal.getMessage()));
+    if (earlier.options().isEmpty() || possible.size() > found) {
+      questions.add(position, new Asked(String.valueOf(refusal.getMessage()), answers.getFirst().options().keySet(), earlier.options()));
     }
+  }
+
+  private static String words(Map<String, String> options) {
+    return new Reading(options, "").words();
   }
 
   /** Returns the readings that a refusal lists, if it does. */
@@ -143,9 +154,18 @@ public final class Readings extends RuntimeException {
     return refusal.getCause() instanceof Readings readings ? Optional.of(readings) : Optional.empty();
   }
 
-  /** What the recording leaves open, one line each. */
+  /** What the recording leaves open, one line each. A question that only some readings raise names them. */
   public Stream<String> questions() {
-    return questions.stream();
+    Set<String> flags = new HashSet<>();
+    List<String> lines = new ArrayList<>();
+    for (Asked asked : questions) {
+      if (flags.addAll(asked.flags)) {
+        boolean general = asked.earlier.isEmpty() || possible.stream().allMatch(each -> each.options.keySet().containsAll(asked.flags));
+        List<String> causes = questions.stream().filter(other -> other.text.equals(asked.text)).map(other -> words(other.earlier)).toList();
+        lines.add((general ? "" : "if you choose " + SafeText.list(causes, MAX_REFUSED, words -> words) + ": ") + asked.text);
+      }
+    }
+    return lines.stream();
   }
 
   public List<Reading> possible() {

@@ -67,12 +67,16 @@ public record BinLayout(BinnedTable table, Axes axes, Values kind, double meanHz
       reasons.add("--source-bin: must be given, such as 10ms, because " + name + " does not say how long its bins are");
     }
     if (kind == Values.DECONVOLVED && options.meanHz().isEmpty()) {
-      missing.put("--mean-rate", "HZ");
-      reasons.add("--mean-rate: must be given, such as 1.5, because deconvolved traces do not say how often a cell fires");
+      missing.put(Question.MEAN_RATE, "HZ");
+      reasons.add(
+          "--mean-rate: must be given, such as " + Question.EXAMPLE_HZ + ", because deconvolved traces do not say how often a cell fires");
     }
     if (!missing.isEmpty()) {
-      String sizes = Question.sizes(count, axes.length(Axes.TRIAL, shape)) + ", " + axes.length(Axes.TIME, shape) + " bins";
-      throw Question.refusal(String.join("; ", reasons), List.of(new Answer(missing, Optional.of(sizes))));
+      // Without the length of a bin, nothing can be converted, so the outcome is what the files have.
+      int parts = axes.length(Axes.TRIAL, shape);
+      int all = Math.max(parts, options.trials().separate().orElse(trials).count());
+      String sizes = Question.sizes(count, all) + ", " + axes.length(Axes.TIME, shape) + " bins" + (all > parts ? " in all" : "");
+      throw Question.refusal(String.join("; ", reasons), List.of(new Answer(missing, Optional.of(sizes).filter(_ -> times.isEmpty()))));
     } else if (units.rows() > 0 && units.rows() != count) {
       throw new ConfigException(name + " has " + count + " units, but there are attributes of " + units.rows());
     }

@@ -13,6 +13,10 @@ import java.util.stream.Stream;
  * meant. A reader asks at the first fact that it lacks. It never chooses by the statistics of the values.
  */
 public final class Question extends RuntimeException {
+  /** Only the user knows the value of this option, but it only scales the rates, so that an answer can be tried with an example. */
+  public static final String MEAN_RATE = "--mean-rate";
+  public static final String EXAMPLE_HZ = "1.5";
+
   private static final long serialVersionUID = 1L;
 
   private final transient List<Answer> answers;
@@ -21,7 +25,7 @@ public final class Question extends RuntimeException {
    * One way to read a file.
    *
    * @param options the flags that choose it, with their values; that of a switch is empty
-   * @param outcome what it gives, if a value is a placeholder such as {@code HZ}, so that it cannot be tried
+   * @param outcome what the files have, if a value is a placeholder such as {@code WIDTH}, so that it cannot be tried
    */
   public record Answer(Map<String, String> options, Optional<String> outcome) {
     public static Answer of(String flag, String value) {
@@ -31,6 +35,13 @@ public final class Question extends RuntimeException {
     /** An answer with a value that only the user knows. */
     public static Answer open(String flag, String placeholder, String outcome) {
       return new Answer(Map.of(flag, placeholder), Optional.of(outcome));
+    }
+
+    /** The options with which this answer is tried. */
+    public Map<String, String> example() {
+      Map<String, String> example = new LinkedHashMap<>(options);
+      example.replace(MEAN_RATE, EXAMPLE_HZ);
+      return example;
     }
 
     /** The options of both answers. */
