@@ -64,6 +64,16 @@ class QuestionsTest {
     assertThatThrownBy(() -> convert(unnamed())).hasMessageContaining("--align cue").hasMessageNotContaining("--values");
   }
 
+  @Test
+  void shouldReadAVectorOfSpikeTimesAsOneUnitAsItAdvises() {
+    Path file = folder.resolve("neuron.h5");
+    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", IntStream.range(0, 200).mapToDouble(i -> 0.0123 + i / 10.0).toArray())
+        .write(file);
+    assertThatThrownBy(() -> convert(file)).hasMessageContaining("--unit-id none");
+    options.unitId("none");
+    assertThat(convert(file).neurons().numbers("rate")).containsExactly(10);
+  }
+
   /** A wide table with bins of 0.1 s. */
   private Path wide(IntUnaryOperator valueOfBin) {
     List<String> rows = IntStream.range(0, 400).mapToObj(

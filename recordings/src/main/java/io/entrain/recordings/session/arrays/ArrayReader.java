@@ -81,6 +81,9 @@ public final class ArrayReader {
     Optional<SpikeArrays> spikes = choice.array().isPresent() && !isColumnOfValues(choice.array().get())
         ? SpikeArrays.of(choice.array().get(), arrays)
         : SpikeArrays.find(file.path(), choice.arrays());
+    if (spikes.isEmpty() && options.ids().deniesUnits()) {
+      spikes = SpikeArrays.ofOneUnit(choice, arrays);
+    }
     if (spikes.isPresent()) {
       if (options.dataset().isEmpty()) {
         BinnedArrays.requireNoOptionOfBins(spikes.get().times(), arrays, options, log);

@@ -63,7 +63,9 @@ final class BinnedArrays {
           path, deep.get().name() + " has the size " + Shapes.describe(deep.get().shape()),
           "must have at most the axes trials, time and units; put the trials of all conditions on one axis, and describe them in a table");
     } else if (possible.isEmpty() && arrays.stream().anyMatch(array -> array.rank(Meaning.SPIKE_TIME) >= 0 && array.isVector())) {
-      throw new DataFileException(path, "has spike times, but not their units", "must have the unit of each spike in spike_clusters");
+      throw new DataFileException(
+          path, "has spike times, but not their units",
+          "must have the unit of each spike in spike_clusters; --unit-id none says that they are those of one unit");
     }
     List<NamedArray> candidates = possible.isEmpty() ? arrays.stream().filter(array -> array.is(Form.LIST)).toList() : possible;
     if (candidates.size() == 1) {

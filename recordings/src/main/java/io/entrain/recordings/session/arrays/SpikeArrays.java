@@ -1,5 +1,6 @@
 package io.entrain.recordings.session.arrays;
 
+import io.entrain.attributes.AttributeTable;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.recordings.session.Meaning;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  * The arrays with the spikes of one session. They are in one group, or their names say in the same way which session it is.
  *
  * @param times a list with the times of each unit, or the time of each spike
- * @param units the unit of each spike; or the number of spikes of each unit; empty for a list
+ * @param units the unit of each spike; or the number of spikes of each unit; empty for a list, or for a single unit
  * @param trials the trial of each spike, if there is such an array
  */
 public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional<NamedArray> trials) {
@@ -68,6 +69,16 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
     }
     Optional<NamedArray> units = times.isVector() ? units(times, arrays) : Optional.empty();
     return units.map(found -> new SpikeArrays(times, units, trials(times, arrays)));
+  }
+
+  /** The spikes of a single unit: the chosen vector, the only one, or the only one that is called spike times. */
+  static Optional<SpikeArrays> ofOneUnit(ArrayChoice choice, List<NamedArray> arrays) {
+    List<NamedArray> vectors =
+        choice.array().map(List::of).orElse(choice.arrays()).stream().filter(array -> array.is(Form.NUMBERS) && array.isVector()).toList();
+    List<NamedArray> found = vectors.stream().filter(array -> vectors.size() == 1 || array.rank(Meaning.SPIKE_TIME) >= 0).toList();
+    return found.size() == 1
+        ? Optional.of(new SpikeArrays(found.getFirst(), Optional.empty(), trials(found.getFirst(), arrays)))
+        : Optional.empty();
   }
 
   /** The spikes of all sessions that the file could be about: those in the outermost groups, with the clearest names. */
@@ -141,11 +152,13 @@ public record SpikeArrays(NamedArray times, Optional<NamedArray> units, Optional
     return SpikeRanges.of(array.numbers(), spikes, Spelling.of(array.last()).words().contains("index"));
   }
 
-  /** The spikes with all arrays beside them that have a value for each, if an array names their units. */
+  /** The spikes with all arrays beside them that have a value for each. The times must be a vector. */
   LongTable labelled(double[] timesS, List<NamedArray> arrays) throws IOException {
-    NamedArray own = units.orElseThrow();
-    UnitLabels labels = UnitLabels.of(own);
-    SpikeLabels unit = new SpikeLabels(own.last(), timesS.length, spike -> labels.unitOfSpike()[spike], labels.units().texts("id"));
+    NamedArray own = units.orElse(times);
+    UnitLabels labels =
+        units.isPresent() ? UnitLabels.of(own) : new UnitLabels(new int[timesS.length], AttributeTable.ofRows(1).withConstant("id", "1"));
+    String label = units.map(NamedArray::last).orElse("none");
+    SpikeLabels unit = new SpikeLabels(label, timesS.length, spike -> labels.unitOfSpike()[spike], labels.units().texts("id"));
     List<SpikeLabels> columns = new ArrayList<>(List.of(unit));
     Optional<SpikeLabels> trial = Optional.empty();
     Map<String, NamedArray> byName = new HashMap<>();

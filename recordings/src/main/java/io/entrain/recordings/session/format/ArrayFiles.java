@@ -62,10 +62,12 @@ public final class ArrayFiles implements RecordingFormat {
       if (options.dataset().isEmpty()) {
         refusePandas(file);
       }
-      if (file instanceof NumpyFile bare && (bare.array().shape().length < 2 || bare.array().shape().length > 3)) {
+      int fewest = options.ids().deniesUnits() ? 1 : 2;
+      if (file instanceof NumpyFile bare && (bare.array().shape().length < fewest || bare.array().shape().length > 3)) {
         throw new DataFileException(
             source, "has " + bare.array().shape().length + " dimensions",
-            "must have 2 (time, units) or 3 (trials, time, units); spike times need an .npz file with spike_times and spike_clusters");
+            "must have 2 (time, units) or 3 (trials, time, units); spike times need an .npz file with spike_times and spike_clusters, "
+                + "or --unit-id none if they are those of one unit");
       }
       return recording(file, options, log);
     });
