@@ -34,7 +34,7 @@ class RecordedPartsTest {
   private SplittableRandom random = new SplittableRandom(1);
 
   /** None of these states where its trials end. */
-  private enum Form {
+  enum Form {
     BY_TRIAL, SESSION, PADDED_BINS
   }
 
