@@ -3,6 +3,7 @@ package io.entrain.config.expression;
 import io.entrain.config.UnknownColumnException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -305,7 +306,12 @@ public final class Condition {
     if (quoted && !Double.isNaN(number(a) + number(b))) {
       return withoutZeroFraction(a).equals(withoutZeroFraction(b));
     }
-    return a.equals(b) || compare(a, b) == 0;
+    return composed(a).equals(composed(b)) || compare(a, b) == 0;
+  }
+
+  /** macOS writes a letter and its accent as two characters, which look like the one that a user types. */
+  private static String composed(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 
   /** {@code holds}: tests the result of {@link #compare}. */

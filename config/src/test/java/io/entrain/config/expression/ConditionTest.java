@@ -208,6 +208,12 @@ class ConditionTest {
   }
 
   @Test
+  void shouldFindATextWhoseAccentIsASeparateCharacter() throws ValueException {
+    Row row = new Row(Map.of("outcome", "Cafe\u0301"));
+    assertThat(Condition.parse("outcome == 'Caf\u00E9'", row).test(row.cells()::get)).isTrue();
+  }
+
+  @Test
   void shouldRefuseANumberForAColumnOfWords() {
     assertThatThrownBy(() -> Condition.parse("correct != false", new Row(Map.of("correct", "F"))))
         .hasMessage("no row has a number or a truth value in correct; its values are 'F'");
