@@ -36,7 +36,7 @@ class ConvertOptions(TypedDict, total=False):
     by: Texts
     keep_trials: Optional[str]
     keep_units: Optional[str]
-    signal_kind: Texts
+    signal_kind: Union[Texts, Mapping[str, str]]
     folds: Optional[int]
     contiguous: Optional[bool]
     fold_column: Optional[str]
