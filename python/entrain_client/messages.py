@@ -54,6 +54,6 @@ def _argument(command: str, flag: str, separator: str, following: str) -> str:
         return f"{name}=True{separator}{following}"
     if re.fullmatch(r"""-?[\d.]+|[A-Z]+|(['"]).*\1""", following):
         return f"{name}={following}"
-    if re.search(r"[\d/,_]", following) and not following.startswith("--") or flag in _WITH_WORDS and following in _WORDS:
+    if re.search(r"[\d/,_=]", following) and not following.startswith("--") or flag in _WITH_WORDS and following in _WORDS:
         return f"{name}={following!r}"
     return f"{name}{separator}{for_python(following, command)}"

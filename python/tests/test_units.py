@@ -131,6 +131,7 @@ class UnitsTest(unittest.TestCase):
             "choose --window 0s:1.5s.": "choose window='0s:1.5s'.",
             "fit with --inputs cues, or --drop-silence; --by must not": "fit with inputs='cues', or drop_silence=True; by must not",
             "--fold 3: run entrain test a--b --spikes all; or --folds": "fold=3: run entrain test a--b --spikes all; or folds",
+            "give --wiring-columns weight=J to read it": "give wiring_columns='weight=J' to read it",
         }.items():
             self.assertEqual(for_python(message, "fit"), expected)
 
