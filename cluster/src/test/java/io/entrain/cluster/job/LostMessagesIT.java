@@ -216,7 +216,8 @@ class LostMessagesIT {
     String spikes = new SplittableRandom(1).doubles(2000, 0, 4).filter(time -> time % 0.2 < 0.1).sorted()
         .mapToObj(time -> (int) (1e6 * time) % 20 + "," + time + "\n")
         .collect(Collectors.joining("", "unit,time\n", ""));
-    String trials = IntStream.range(0, 20).mapToObj(trial -> 0.2 * trial + "\n").collect(Collectors.joining("", "start_time\n", ""));
+    String trials = IntStream.range(0, 20).mapToObj(trial -> 0.2 * trial + "," + (0.2 * trial + 0.16) + "\n")
+        .collect(Collectors.joining("", "start_time,stop_time\n", ""));
     Path recording = Entrain.convert(
         Files.writeString(folder.resolve("spikes.csv"), spikes), folder.resolve("root/step.h5"),
         ConvertOptions.defaults().trials(Files.writeString(folder.resolve("trials.csv"), trials)).window(0, 0.16).folds(2)).file();
