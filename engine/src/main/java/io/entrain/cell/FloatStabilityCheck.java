@@ -1,18 +1,23 @@
 // Template: the double-precision twin is generated from this file.
 package io.entrain.cell;
 
+import static io.entrain.config.CellEquations.ABOVE_THRESHOLD;
+
 import io.entrain.cell.FloatEquationKernel.Instruction;
 import io.entrain.config.CellEquations.State;
 import java.util.Arrays;
 import java.util.List;
 
-/** Refuses cells that are written as equations if a variable becomes so fast during a trial that its steps are unstable. */
+/** Refuses cells that are written as equations if a variable becomes so fast during a trial that its steps are unstable, or fire. */
 final class FloatStabilityCheck {
   /** The relative change of a variable from which its slope is computed. It is far above the rounding errors. */
   private static final float SHIFT = 1f / 256;
 
   /** Below a slope of -1, each step overshoots by more than the one before. */
   private static final float MIN_SLOPE = -1.01f;
+
+  /** Below a slope of 0, a step overshoots. That is too fast if it crosses the threshold, which the variable itself would not reach. */
+  private static final float MIN_FIRING_SLOPE = -0.01f;
 
   /** So many bisections find an equilibrium to a small part of the shift. */
   private static final int BISECTIONS = 16;
@@ -36,9 +41,13 @@ final class FloatStabilityCheck {
   /** The other end of the interval in which an equilibrium is sought; equal to the value if there is none. */
   private final float[] beyond;
 
+  /** Positive where the step from the stored state ends above the threshold. */
+  private final float[] fires;
+
   private final float[] shift;
   private final float[] probe;
   private final float[] slopes;
+  private final float[] minSlopes;
 
   FloatStabilityCheck(FloatEquationState state, Instruction[] program, List<State> states, CellFaults faults) {
     this.state = state;
@@ -49,9 +58,11 @@ final class FloatStabilityCheck {
     value = new float[state.kernel.variables[chosen.variable()].length];
     next = value.clone();
     beyond = value.clone();
+    fires = value.clone();
     shift = value.clone();
     probe = value.clone();
     slopes = value.clone();
+    minSlopes = value.clone();
   }
 
   /**
@@ -71,6 +82,7 @@ final class FloatStabilityCheck {
     state.load(from, size);
     System.arraycopy(state.kernel.variables[chosen.variable()], 0, value, 0, size);
     System.arraycopy(stepFrom(value), 0, next, 0, size);
+    System.arraycopy(state.kernel.variables[ABOVE_THRESHOLD], 0, fires, 0, size);
     for (int i = 0; i < size; i++) {
       shift[i] = SHIFT * Math.max(Math.abs(value[i]), Math.abs(next[i]));
     }
@@ -90,8 +102,12 @@ final class FloatStabilityCheck {
     return variable;
   }
 
-  /** A change in both directions must overshoot, so that a jump of the equations does not count. */
+  /** Follows a step from the values. A change in both directions must overshoot, so that a jump of the equations does not count. */
   private void requireSlopes(int step) {
+    float[] above = state.kernel.variables[ABOVE_THRESHOLD];
+    for (int i = 0; i < size; i++) {
+      minSlopes[i] = fires[i] > 0 && above[i] == 0 ? MIN_FIRING_SLOPE : MIN_SLOPE;
+    }
     Arrays.fill(slopes, 0, size, Float.NEGATIVE_INFINITY);
     if (raiseSlopes(1) < size) {
       int unstable = raiseSlopes(-1);
@@ -111,7 +127,7 @@ final class FloatStabilityCheck {
       slopes[i] = Math.max(slopes[i], (after[i] - next[i]) / (sign * shift[i]));
     }
     int unstable = 0;
-    while (unstable < size && !(slopes[unstable] < MIN_SLOPE)) {
+    while (unstable < size && !(slopes[unstable] < minSlopes[unstable])) {
       unstable++;
     }
     return unstable;

@@ -71,6 +71,15 @@ class DivergingCellsTest {
     assertThat(SingleCell.of(follower(derivative, 0.3)).inDoublePrecision(1000, _ -> 1.5).spikes()).hasSizeGreaterThan(3);
   }
 
+  /** The time constant falls to 0.3 ms. The potential approaches 0.9, but a step from the reset reaches 1.5. */
+  @Test
+  void shouldRefuseAStableVariableWhoseStepsAloneCrossTheThreshold() {
+    SingleCell cell = SingleCell.of("state.k = 0.1, step = \"dv/dt = (I - v)*k/(1 ms); dk/dt = (3.3 - k)/(5 ms)\"");
+    assertThatThrownBy(() -> cell.inSinglePrecision(1000, step -> step < 101 ? 0 : 0.9))
+        .hasMessageContaining("the time constant of v in neuron 1 is 0.3");
+    assertThat(cell.inSinglePrecision(1000, step -> step % 2 * 0.1).spikes()).isEmpty();
+  }
+
   private static String follower(String derivative, double tauMs) {
     return "state.w = -7.5, step = \"" + LEAKY + "; dw/dt = " + derivative + "/(" + tauMs + " ms)\"";
   }
