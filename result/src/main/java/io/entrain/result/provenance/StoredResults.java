@@ -152,7 +152,7 @@ public final class StoredResults {
 
   /**
    * Whether a later test in the same folder has not saved its spikes. The mean currents in both files follow from the spikes of all
-   * neurons, so they tell apart any two tests that differ, also in files of earlier releases.
+   * neurons, so they tell apart any two tests that differ.
    */
   public static boolean precedeLastTest(Path spikes) {
     try (Hdf5File saved = Hdf5File.open(spikes); Hdf5File test = Hdf5File.open(spikes.resolveSibling(TestResultsFile.NAME))) {
