@@ -62,7 +62,7 @@ final class NwbFormat implements RecordingFormat {
       AttributeTable units = NwbAreas.added(table, table.columns(offsets.length - 1, Role.UNIT_COLUMN, log), log);
       Optional<Trials> trials = NwbIntervals.find(arrays, options, log);
       List<String> intervals = NwbIntervals.tables(arrays);
-      if (trials.isEmpty() && !intervals.isEmpty()) {
+      if (trials.isEmpty() && !intervals.isEmpty() && options.trials().separate().isEmpty()) {
         log.note(
             "the file has no trials, but other intervals; choose them with --trials " + source + ":" + intervals.getFirst()
                 + (intervals.size() > 1 ? ", or others of " + intervals : ""));

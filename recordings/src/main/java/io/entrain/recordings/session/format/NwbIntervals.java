@@ -49,7 +49,9 @@ final class NwbIntervals {
       chosen = Optional.of("/intervals/trials");
     } else if (chosen.isEmpty() && (tables.size() == 1 || called.size() == 1)) {
       chosen = Optional.of(called.size() == 1 ? called.getFirst() : tables.getFirst());
-      log.note("the trials are " + chosen.get() + ", the only table of " + (called.size() == 1 ? "trials" : "intervals"));
+      if (options.trials().separate().isEmpty()) {
+        log.note("the trials are " + chosen.get() + ", the only table of " + (called.size() == 1 ? "trials" : "intervals"));
+      }
     }
     return chosen.map(name -> {
       int rows = Math.toIntExact(Arrays.stream(arrays.shape(name + BEGIN)).max().orElse(1));
