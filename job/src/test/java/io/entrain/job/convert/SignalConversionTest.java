@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.DoubleFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
@@ -362,6 +363,97 @@ class SignalConversionTest {
             .doubles("angle", new double[2400], 1200, 2));
     options.dataset("Q").sourceBin(0.01).axes("time,unit");
     assertThatThrownBy(() -> convertFrom(file, "angle")).hasMessageContaining("--values counts gives");
+  }
+
+  @Test
+  void shouldAccountForEachArrayOfAWholeFile() throws IOException {
+    assertIsTheTime(convert(arrays(file -> file.doubles("t", TIMES_S).doubles("speed", TIMES_S))));
+    assertThat(convert(arrays(file -> file.doubles("t", TIMES_S).doubles("d", TIMES_S).doubles("y", TIMES_S))).layout().width())
+        .isEqualTo(2);
+    Files.delete(folder.resolve("converted.h5"));
+    assertRefused(arrays(file -> file.doubles("t", TIMES_S).doubles("speed", new double[7])), "do not make one signal", "speed");
+  }
+
+  @Test
+  void shouldFollowTheSamplingRateOfAFile() throws IOException {
+    double[] rate = {100};
+    Path file = arrays(writer -> writer.doubles("x", Vectors.of(TIMES_S.length, i -> TIMES_S[i] + 0.005)).doubles("sampling_rate", rate));
+    assertRefused(file + ":x@20ms", "says 100 Hz", "@10ms");
+    assertRefused(file, "says 100 Hz", "@10ms");
+    assertIsTheTime(convert(file + "@10ms"));
+    assertIsTheTime(
+        convert(arrays(writer -> writer.doubles("t", Vectors.of(TIMES_S.length, i -> i)).doubles("x", TIMES_S).doubles("fs", rate))));
+  }
+
+  @Test
+  void shouldLoseNothingThatPynappleHasSaved() throws IOException {
+    Function<String, Path> intervals = metadata -> arrays(
+        file -> file.doubles("start", Vectors.of(TRIALS, i -> edgeS(2 * i))).doubles("end", Vectors.of(TRIALS, i -> edgeS(2 * i + 1)))
+            .texts("type", List.of("IntervalSet")).texts("_metadata", List.of(metadata)));
+    assertRefused(intervals.apply("{\"power\": {}}"), "metadata", "FILE:start,end");
+    assertIsABox(convert(intervals.apply("{\"power\": {}}") + ":start,end"), _ -> 1);
+    assertIsABox(convert(intervals.apply("{}")), _ -> 1);
+    Path group = arrays(
+        file -> file.doubles("t", Vectors.of(TRIALS, i -> i + CUE_S)).doubles("d", Vectors.of(TRIALS, SignalConversionTest::level))
+            .doubles("index", Vectors.of(TRIALS, i -> i % 2)).ints("keys", new int[] {0, 1}).texts("type", List.of("TsGroup")));
+    assertThat(convert(group).values().get(1)[2 * SignalLayout.step(0) + 1]).isEqualTo(0.625f);
+  }
+
+  @Test
+  void shouldUseTheTagsAndTheFactorsOfChannelsOfNwb() throws IOException {
+    Path file = nwb(0, writer -> {
+      series(writer, "a/lfp", TIMES_S, Vectors.of(TIMES_S.length, i -> TIMES_S[i] / 2))
+          .doubles("a/lfp/channel_conversion", new double[] {2});
+      writer.doubles("intervals/epochs/start_time", Vectors.of(TRIALS, i -> edgeS(2 * i)))
+          .doubles("intervals/epochs/stop_time", Vectors.of(TRIALS, i -> edgeS(2 * i + 1)))
+          .texts("intervals/epochs/tags", ofTrials(SignalConversionTest::side).toList())
+          .ints("intervals/epochs/tags_index", IntStream.rangeClosed(1, TRIALS).toArray())
+          .ints("intervals/epochs/timeseries_index", new int[TRIALS]);
+    });
+    assertIsTheTime(convertFrom(file, "lfp"));
+    TrialSignals epochs = convertFrom(file, "epochs");
+    assertThat(epochs.layout().signals().getFirst().channels()).containsExactly("left", "right");
+    assertThat(epochs.values().get(1)[2 * SignalLayout.step(0.2) + 1]).isEqualTo(1);
+    assertThat(Entrain.convert(file, folder.resolve("converted.h5"), options).warnings()).extracting(Warning::message)
+        .noneMatch(text -> text.contains("the trials are /intervals"));
+  }
+
+  @Test
+  void shouldRefuseListsOfTimesInACell() throws IOException {
+    Path file = nwb(0, _ -> {});
+    for (String cell : List.of("[1.5 2.]", "[np.float64(1.5)]", "c(1, 2)", "1.5;2.5")) {
+      options.trials(write("trials.csv", "start_time,cue,licks", ofTrials(i -> i + "," + (i + CUE_S) + ",\"" + cell + "\"")));
+      assertThatThrownBy(() -> read(file, "licks")).hasMessageContainingAll("lists of numbers", "a row for each event");
+    }
+  }
+
+  @Test
+  void shouldTakeNeitherADurationNorAnIdForTheSizeOfAnInterval() throws IOException {
+    IntFunction<String> bounds = i -> edgeS(2 * i) + "," + edgeS(2 * i + 1) + ",";
+    assertRefused(write("light.csv", "start_time,stop_time,duration", ofTrials(i -> bounds.apply(i) + 7)), "different ends");
+    assertRefused(write("light.csv", "start_time,stop_time,stim_id", ofTrials(i -> bounds.apply(i) + i % 3)), "seems to name kinds");
+    assertIsABox(convert(write("light.csv", "start_time,stop_time,duration", ofTrials(i -> bounds.apply(i) + 0.2))), _ -> 1);
+    assertIsABox(convert(write("light.csv", "start_time,stop_time,id", ofTrials(i -> bounds.apply(i) + (100 + 3 * i)))), _ -> 1);
+  }
+
+  @Test
+  void shouldReadIntervalsWithoutALengthAsEvents() throws IOException {
+    assertRefused(write("a.csv", "onset,duration,type", ofTrials(i -> (i + 0.6) + "," + 0.1 * (i % 2) + "," + side(i))), "last no time");
+    assertIsOneClick(convert(write("a.csv", "onset,duration", ofTrials(i -> (i + CUE_S + clickS(i)) + ",0"))));
+    assertIsOneClick(convert(write("a.csv", "onset,duration", ofTrials(i -> (i + CUE_S + clickS(i)) + ",n/a"))));
+  }
+
+  @Test
+  void shouldRefuseAnAngleBesideOtherChannelsUnlessItNeverWraps() throws IOException {
+    DoubleFunction<String> row = s -> s + "," + 200 * s % 360 + "," + s;
+    assertRefused(write("head.csv", "time,heading,x", ofTimes(row)), "heading wraps around", "two signals");
+    Path head = write("head.csv", "time,heading_deg,x", ofTimes(row));
+    assertRefused(head, "heading_deg is an angle", "two signals");
+    options.signalKind("head=degrees");
+    assertRefused(head, "two signals");
+    options.signalKind("b=smooth");
+    assertThat(convert("a=" + head + ":heading_deg", "b=" + head + ":x").layout().reading(0).kind()).isEqualTo(SignalKind.DEGREES);
+    assertThat(convert("b=" + write("eye.csv", "time,gaze_deg,x", ofTimes(s -> s + "," + s + "," + s))).layout().width()).isEqualTo(2);
   }
 
   private void assertRefused(Object signal, String... parts) {

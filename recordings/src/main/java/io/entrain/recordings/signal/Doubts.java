@@ -1,6 +1,7 @@
 package io.entrain.recordings.signal;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.expression.Condition;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SignalKind;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ final class Doubts {
   private static final int MIN_CODES = 3;
   private static final int MIN_OTHER_VALUES = 20;
   private static final int MIN_JUMP = 10;
+
+  private static final Pattern BETWEEN_ITEMS =
+      Pattern.compile("(?:np\\.\\w+|array|list|c)\\(|dtype=\\w+|\\.\\.\\.|[\\s,;|\\[\\](){}]");
 
   private Doubts() {}
 
@@ -61,9 +66,28 @@ final class Doubts {
 
   /** The kind of angle as which a channel would move steadily where it jumps from one end of its range to the other. */
   static Optional<SignalKind> wrappedAngle(SignalRows rows) {
-    return Stream.of(SignalKind.RADIANS, SignalKind.DEGREES)
-        .filter(kind -> IntStream.range(0, rows.channels().size()).anyMatch(channel -> wraps(rows.channel(channel), kind.turn())))
-        .findFirst();
+    return Stream.of(SignalKind.RADIANS, SignalKind.DEGREES).filter(kind -> !wrapping(rows, kind).isEmpty()).findFirst();
+  }
+
+  /** The channels that wrap around like an angle of this kind. */
+  static List<String> wrapping(SignalRows rows, SignalKind kind) {
+    return IntStream.range(0, rows.channels().size()).filter(channel -> wraps(rows.channel(channel), kind.turn()))
+        .mapToObj(rows.channels()::get).toList();
+  }
+
+  /** Whether the short way between two rows of an angle is ever another than the straight one. */
+  static boolean jumps(List<double[]> tracks, SignalKind angle) {
+    return changes(tracks.stream().map(Vectors::defined).toList()).anyMatch(change -> Math.abs(change) > angle.turn() / 2);
+  }
+
+  /** Finds a cell with a list of numbers, as pandas, R and people write them. */
+  static Optional<String> listIn(List<String> cells) {
+    return cells.stream().distinct().filter(cell -> Double.isNaN(Condition.numberOrTruth(cell)) && !AttributeTable.isMissing(cell))
+        .filter(cell -> {
+          List<String> items = BETWEEN_ITEMS.splitAsStream(cell).filter(item -> !item.isEmpty()).toList();
+          return items.stream().allMatch(item -> !Double.isNaN(Condition.number(item)) || item.equalsIgnoreCase("nan"))
+              && (!items.isEmpty() || cell.contains("["));
+        }).findFirst();
   }
 
   private static boolean wraps(List<double[]> tracks, double turn) {

@@ -6,6 +6,7 @@ import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.session.reading.Question;
 import io.entrain.recordings.session.reading.Question.Answer;
 import io.entrain.recordings.signal.SignalCutter.Cut;
+import io.entrain.recordings.signal.SignalRows.Form;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 final class KindChoice {
   private static final String WORDS = Stream.of(SignalKind.values()).map(SignalKind::word).collect(Collectors.joining("|"));
   private static final Pattern PAIR = Pattern.compile("\\G(.+?)= ?(" + WORDS + ")(?:,|$)");
+  private static final String APART = "Give the angle and the others as two signals, as in a=FILE:heading_deg and b=FILE:x,y";
 
   private final Map<String, SignalKind> given = new LinkedHashMap<>();
 
@@ -55,6 +57,9 @@ final class KindChoice {
   Cut cut(SignalCutter cutter) {
     SignalRows rows = cutter.rows();
     Optional<SignalKind> known = given(cutter.source()).or(rows::stated);
+    if (rows.form() == Form.NUMBERS && known.map(kind -> kind == SignalKind.SMOOTH || kind.isAngle()).orElse(true)) {
+      requireOneUnit(cutter, known.filter(SignalKind::isAngle).isPresent());
+    }
     if (known.isPresent()) {
       return cutter.as(known.get());
     } else if (Doubts.mayBeNoSamples(cutter)) {
@@ -64,9 +69,30 @@ final class KindChoice {
               cutter.source(), "its rows may be samples, changes or events",
               List.of(rows.continuous(), SignalKind.HELD, SignalKind.INTERVALS, SignalKind.EVENTS), cutter::as);
     }
-    return Optional.of(rows).filter(_ -> !rows.continuous().isAngle()).flatMap(Doubts::wrappedAngle)
-        .map(angle -> ask(cutter.source(), "its values wrap around like an angle", List.of(SignalKind.SMOOTH, angle), cutter::as))
-        .orElseGet(() -> cutter.as(rows.continuous()));
+    Optional<SignalKind> angle = rows.continuous().isAngle() ? Optional.empty() : Doubts.wrappedAngle(rows);
+    if (angle.isEmpty()) {
+      return cutter.as(rows.continuous());
+    }
+    List<String> wrapping = Doubts.wrapping(rows, angle.get());
+    if (wrapping.size() < rows.channels().size()) {
+      throw cutter.source().refusal(
+          "its channel %s wraps around like an angle, but others do not. %s. Or say with `signal_kind` that all are smooth, or all %s"
+              .formatted(SafeText.printable(wrapping.getFirst()), APART, angle.get().word()));
+    }
+    return ask(cutter.source(), "its values wrap around like an angle", List.of(SignalKind.SMOOTH, angle.get()), cutter::as);
+  }
+
+  /** A kind holds for all channels. An angle that never wraps around is smooth like the others. */
+  private static void requireOneUnit(SignalCutter cutter, boolean asAngle) {
+    SignalRows rows = cutter.rows();
+    for (int channel = 0; !rows.continuous().isAngle() && channel < rows.channels().size(); channel++) {
+      String name = rows.channels().get(channel);
+      SignalKind own = SignalRows.continuousIn(name);
+      if (own.isAngle() && (asAngle || Doubts.jumps(rows.channel(channel), own))) {
+        throw cutter.source()
+            .refusal("its channel %s is %s, but others are not. %s".formatted(SafeText.printable(name), own.text(), APART));
+      }
+    }
   }
 
   /** Tries some kinds, and asks which one is meant. Returns the first one if all give the same values in the windows. */

@@ -2,12 +2,14 @@ package io.entrain.recordings.signal;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.files.SafeText;
+import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.SignalLayout.Reading;
 import io.entrain.recordings.SignalLayout.Signal;
 import io.entrain.recordings.signal.SignalCutter.Cut;
 import io.entrain.recordings.signal.SignalRows.Form;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,9 @@ import java.util.stream.IntStream;
  * @param learned the arrays of the trials that the network has learned
  */
 public record NewSignalReader(SignalLayout layout, List<float[]> learned) {
+  /** An event that is so far from the beginning of a short trial does not belong to it, s. */
+  private static final double FAR_S = 20;
+
   /** Returns the values by the index of their signal. {@code texts}: the values of the option. */
   public Map<Integer, float[]> read(List<String> texts) {
     SignalWindows window =
@@ -62,7 +67,25 @@ public record NewSignalReader(SignalLayout layout, List<float[]> learned) {
               ? "needs a column of numbers, because the network has learned " + learned.text()
               : "has numbers, but the network has learned events without sizes; give only their times and kinds");
     }
+    requireInTrial(cutter, cut);
     return cut;
+  }
+
+  /** Times on another clock, or in another unit, would count as no events or intervals. */
+  private static void requireInTrial(SignalCutter cutter, Cut cut) {
+    SignalKind kind = cut.reading().kind();
+    Timing timing = cutter.windows().timing();
+    boolean lost = (kind == SignalKind.EVENTS || kind == SignalKind.INTERVALS) && cut.windowsWithValues() == 0
+        && cutter.rows().values().anyMatch(value -> value != 0);
+    boolean far = kind == SignalKind.EVENTS && Arrays.stream(cutter.rows().tracks().getFirst().timesS())
+        .anyMatch(timeS -> Math.abs(timeS - timing.startS()) > Math.max(FAR_S, 2 * timing.lengthS()));
+    if (lost || far) {
+      throw cutter.source().refusal(
+          "has %s %s outside the trial, which goes from %s to %s. %s; if they are in ms, end the names of their columns with _ms. For none, give no rows"
+              .formatted(
+                  kind.word(), lost ? "only" : "far", Track.seconds(timing.startS()), Track.seconds(timing.startS() + timing.lengthS()),
+                  cutter.windows().clockRule()));
+    }
   }
 
   /** Channels with names are matched by them, and kinds of events may be missing. Those without names must be all, in their order. */

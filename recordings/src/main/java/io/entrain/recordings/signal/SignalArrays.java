@@ -5,6 +5,7 @@ import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Quantiles;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.hdf5.Shapes;
+import io.entrain.recordings.ColumnMeaning;
 import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.session.storage.NamedArray;
 import io.entrain.recordings.session.storage.TimeScale;
@@ -54,12 +55,17 @@ final class SignalArrays {
     long[] shape = array.shape();
     int trials = windows.table().rows();
     boolean vector = array.isVector() && source.binS().isEmpty();
-    if (series.isTimes() && array.isVector() || vector && wanted.orElse(SignalKind.EVENTS) == SignalKind.EVENTS) {
+    boolean mayBeSamples = !series.isTimes() && (source.binS().isPresent() || wanted.isEmpty()
+        ? !vector || !ColumnMeaning.namesTimes(array.last())
+        : wanted.get() != SignalKind.EVENTS && wanted.get() != SignalKind.INTERVALS && !(vector && rows == trials));
+    double binS = mayBeSamples ? lengthOfRowS(vector) : source.binS().orElse(windows.timing().binWidthS());
+    if (vector && Arrays.equals(shape, new long[] {1, 2}) && wanted.equals(Optional.of(SignalKind.INTERVALS)) && values[0] < values[1]) {
+      return boxes(new double[] {values[0]}, new double[] {values[1]});
+    } else if (series.isTimes() && array.isVector() || vector && wanted.orElse(SignalKind.EVENTS) == SignalKind.EVENTS) {
       return events(values, wanted.isPresent());
     } else if (vector && rows == trials) {
       return ofTrials(Vectors.of(2 * trials, i -> values[i / 2]), new long[] {trials, 2}, windows.timing().lengthS() / 2);
     }
-    double binS = source.binS().orElse(windows.timing().binWidthS());
     long[] ofTrials = trials == 1 && shape.length < 3 ? new long[] {1, rows, values.length / Math.max(1, rows)} : shape;
     boolean mayHaveTimes = trials == 1
         ? source.binS().isPresent() || !fitsTrials(ofTrials, binS)
@@ -77,6 +83,30 @@ final class SignalArrays {
     return onOneClock(channels.names(), Form.NUMBERS, series.stated(), Track.ofBins(binS, channels.values()));
   }
 
+  /** That which the user gives, or else the bin of the recording. A sampling rate in the file must agree with it. */
+  private double lengthOfRowS(boolean vector) throws IOException {
+    double binS = source.binS().orElse(windows.timing().binWidthS());
+    double rateHz = rateHz();
+    if (!(rateHz > 0)) {
+      return binS;
+    } else if (!vector && Math.abs(binS * rateHz - 1) < TOLERANCE) {
+      return 1 / rateHz;
+    }
+    throw source.refusal(
+        ("has no times, and %s in its file says %s Hz. If its rows begin at time 0, or with the window of each trial, give their length as "
+            + "@%sms. %s").formatted(
+                series.rate().orElseThrow().last(), AttributeTable.cell(rateHz), AttributeTable.cell(Math.rint(1e9 / rateHz) / 1e6),
+                vector
+                    ? "If it has the times of events in seconds, say so with `signal_kind`"
+                    : "If that is the rate of something else, save the signal in a file of its own"));
+  }
+
+  /** NaN if the file has no sampling rate beside the array. */
+  private double rateHz() throws IOException {
+    Optional<NamedArray> rate = series.rate();
+    return rate.isPresent() ? rate.get().numbers()[0] : Double.NaN;
+  }
+
   private SignalRows atRate(NamedArray start) throws IOException {
     double rateHz = array.file().numberAttribute(start.name(), "rate");
     if (!(rateHz > 0)) {
@@ -92,11 +122,17 @@ final class SignalArrays {
   private SignalRows withTimes(NamedArray times, boolean inAnyOrder) throws IOException {
     double[] stored = times.numbers();
     double interval = source.binS().isEmpty() ? 0 : Quantiles.of(Track.changes(stored)).median();
-    double unitS = TimeScale.secondsPerUnit(times, unitThatFits(interval).orElse(1));
+    boolean countsSamples = rateHz() > 0 && rows > 1 && Arrays.stream(Track.changes(stored)).allMatch(change -> change == 1);
+    double unitS = TimeScale.secondsPerUnit(times, countsSamples ? 1 / rateHz() : unitThatFits(interval).orElse(1));
     requireAgreement(rows == 0 ? 0 : unitS * stored[0], unitS * interval);
     double[] timesS = scaled(stored, unitS);
     if (array.is(NamedArray.Form.TEXTS)) {
       return labelled(timesS, array);
+    } else if (series.members().isPresent()) {
+      if (!array.isVector()) {
+        throw source.refusal("is a TsGroup whose members have several channels; give each of them as a signal of its own");
+      }
+      return events(timesS, Channels.ofLabels(source, List.of(series.members().get().texts()), array.numbers()), Form.NUMBERS);
     }
     Channels channels = channels(array.numbers());
     Track track = track(timesS, channels.values(), inAnyOrder);
@@ -134,19 +170,22 @@ final class SignalArrays {
     boolean pairs = values.size() == 1 && source.binS().isEmpty() && IntStream.range(0, rows)
         .allMatch(row -> values.getFirst()[row] > first[row] && (row + 1 == rows || values.getFirst()[row] <= first[row + 1]));
     if (pairs && wanted.orElse(SignalKind.INTERVALS) == SignalKind.INTERVALS) {
-      Track boxes = Intervals.boxes(Indices.all(rows), timesS, values.getFirst(), Channels.ofOnes(source, rows).values(), false);
-      return Optional.of(onOneClock(List.of(source.name()), Form.BOXES, Optional.of(SignalKind.INTERVALS), boxes));
+      return Optional.of(boxes(timesS, values.getFirst()));
     }
     notes.accept("its first column ascends, and is taken for the times");
     return Optional.of(onOneClock(names(values.size()), Form.NUMBERS, series.stated(), Track.of(timesS, values)));
   }
 
+  private SignalRows boxes(double[] startsS, double[] stopsS) {
+    Track boxes = Intervals.boxes(Indices.all(startsS.length), startsS, stopsS, Channels.ofOnes(source, startsS.length).values(), false);
+    return onOneClock(List.of(source.name()), Form.BOXES, Optional.of(SignalKind.INTERVALS), boxes);
+  }
+
   /** {@code known}: whether the user says that they are events, so that their order does not matter. */
   private SignalRows events(double[] stored, boolean known) throws IOException {
     double[] timesS = scaled(stored, TimeScale.secondsPerUnit(array, 1));
-    Optional<NamedArray> members = series.beside("index").filter(each -> series.isTimes() && each.length() == rows);
-    if (members.isPresent() && series.beside("keys").isPresent()) {
-      return labelled(timesS, members.get()); // a TsGroup of pynapple
+    if (series.isTimes() && series.members().isPresent()) {
+      return labelled(timesS, series.members().get());
     } else if (!known && Arrays.stream(Track.changes(Vectors.defined(timesS))).anyMatch(change -> change < 0)) {
       throw source.refusal(
           series.beside(array.last() + "_index").isPresent()
@@ -181,7 +220,11 @@ final class SignalArrays {
 
   private SignalRows onOneClock(List<String> channels, Form form, Optional<SignalKind> stated, Track track) {
     windows.requireOneClock(source, false);
-    return new SignalRows(channels, form, stated, series.continuous(), Collections.nCopies(windows.used().length, track), windows.fromS());
+    return new SignalRows(channels, form, stated, continuous(channels), Collections.nCopies(windows.used().length, track), windows.fromS());
+  }
+
+  private SignalKind continuous(List<String> channels) {
+    return series.continuous().isAngle() ? series.continuous() : SignalRows.continuousIn(channels);
   }
 
   private boolean fitsTrials(long[] shape, double binS) {
@@ -203,17 +246,28 @@ final class SignalArrays {
     List<String> names = names(channels);
     List<Track> tracks = Arrays.stream(windows.used()).mapToObj(trial -> Track.ofBins(binS, columns(values, trial * bins, bins, channels)))
         .toList();
-    return new SignalRows(names, Form.NUMBERS, series.stated(), series.continuous(), tracks, new double[tracks.size()]);
+    return new SignalRows(names, Form.NUMBERS, series.stated(), continuous(names), tracks, new double[tracks.size()]);
   }
 
   private Channels channels(double[] values) throws IOException {
     int count = Math.max(1, values.length / Math.max(1, rows));
+    Optional<NamedArray> conversion = series.beside("channel_conversion").filter(_ -> array.last().equals(StoredSeries.DATA));
+    if (conversion.isPresent()) {
+      double[] factors = conversion.get().numbers();
+      if (factors.length != count) {
+        throw source.refusal("has %d channels, so its channel_conversion must have as many numbers".formatted(count));
+      }
+      double stated = array.file().numberAttribute(array.name(), "offset");
+      double offset = Double.isNaN(stated) ? 0 : stated; // NWB adds it after all factors
+      return new Channels(
+          names(count), columns(Vectors.of(values.length, i -> (values[i] - offset) * factors[i % count] + offset), 0, rows, count));
+    }
     return new Channels(names(count), columns(values, 0, rows, count));
   }
 
   private List<String> names(int channels) throws IOException {
     SignalRows.requireFewChannels(source, channels);
-    Optional<NamedArray> names = series.beside("columns").filter(each -> each.isVector() && each.length() == channels);
+    Optional<NamedArray> names = series.beside(StoredSeries.COLUMNS).filter(each -> each.isVector() && each.length() == channels);
     return names.isPresent() ? List.of(names.get().texts()) : IntStream.rangeClosed(1, channels).mapToObj(Integer::toString).toList();
   }
 

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.Condition;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.files.SafeText;
 import io.entrain.recordings.ColumnMeaning;
 import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.signal.SignalCutter.Cut;
@@ -23,6 +24,11 @@ record SignalColumn(SignalSource source, SignalWindows windows) {
     if (source.binS().isPresent()) {
       throw source.refusal("is a column of the trials, which takes no @");
     }
+    Doubts.listIn(cells()).filter(_ -> !kinds.given(source).equals(Optional.of(SignalKind.HELD))).ifPresent(cell -> {
+      throw source.refusal(
+          "has lists of numbers, such as " + SafeText.quoted(cell) + ". If they are the times of events, give a table with a row for each "
+              + "event and the column time, as explode() of pandas makes it. If they name conditions, say with `signal_kind` that it is held");
+    });
     Optional<SignalKind> known = kinds.given(source).or(() -> Optional.of(SignalKind.HELD).filter(_ -> hasTexts()));
     if (known.isPresent()) {
       return as(known.get());

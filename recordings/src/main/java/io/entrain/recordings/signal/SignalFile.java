@@ -5,15 +5,11 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.SignalKind;
-import io.entrain.recordings.session.Meaning;
-import io.entrain.recordings.session.Spelling;
 import io.entrain.recordings.session.format.ArrayFiles;
 import io.entrain.recordings.session.reading.ReadingLog;
 import io.entrain.recordings.session.storage.NamedArray;
-import io.entrain.recordings.session.storage.TimeScale;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,7 +24,8 @@ record SignalFile(SignalSource source, Path path, SignalWindows windows, Optiona
   SignalCutter read() {
     try {
       SignalRows rows = ArrayFiles.hasArrays(path)
-          ? ArrayFiles.read(path, new ReadingLog(), file -> rows(NamedArray.of(file)))
+          ? ArrayFiles
+              .read(path, new ReadingLog(), file -> source.part().isEmpty() ? ofWhole(NamedArray.of(file)) : ofPart(NamedArray.of(file)))
           : rows(AttributeCsv.read(path), "", source.part());
       return new SignalCutter(source, rows, windows);
     } catch (IOException e) {
@@ -40,30 +37,58 @@ record SignalFile(SignalSource source, Path path, SignalWindows windows, Optiona
     return new SignalTable(source, table, group, columns, windows, notes).rows(wanted);
   }
 
-  /** A group of NWB or a file of pynapple stands for its values, for its times if it has none, or for its intervals. */
-  private SignalRows rows(List<NamedArray> arrays) throws IOException {
+  private SignalRows rows(StoredSeries series) throws IOException {
+    return new SignalArrays(source, series, windows, notes).rows(wanted);
+  }
+
+  /** A group of NWB stands for its values, for its times if it has none, or for its intervals. */
+  private SignalRows ofPart(List<NamedArray> arrays) throws IOException {
     String part = source.part();
-    for (String name : part.isEmpty()
-        ? List.of("d", "t")
-        : List.of(part, part + "/" + StoredSeries.DATA, part + "/" + StoredSeries.TIMESTAMPS)) {
+    for (String name : List.of(part, part + "/" + StoredSeries.DATA, part + "/" + StoredSeries.TIMESTAMPS)) {
       Optional<NamedArray> found = find(arrays, name);
       if (found.isPresent()) {
-        return new SignalArrays(source, new StoredSeries(found.get(), groupOf(found.get(), arrays)), windows, notes).rows(wanted);
+        return rows(new StoredSeries(found.get(), groupOf(found.get(), arrays)));
       }
     }
-    if (part.isEmpty() && arrays.size() == 1) {
-      return new SignalArrays(source, new StoredSeries(arrays.getFirst(), arrays), windows, notes).rows(wanted);
-    }
     String columns = part.contains(",") ? part.substring(part.lastIndexOf('/') + 1) : "";
-    String prefix = part.isEmpty() ? "" : columns.isEmpty() ? part + "/" : part.substring(0, part.length() - columns.length());
+    String prefix = columns.isEmpty() ? part + "/" : part.substring(0, part.length() - columns.length());
     for (String name : columns.isEmpty() ? List.of("start_time", "start") : List.of(columns.split(",", -1)[0].strip())) {
-      Optional<NamedArray> first = find(arrays, prefix + name).filter(each -> !part.isEmpty() || each.group().length() <= 1);
+      Optional<NamedArray> first = find(arrays, prefix + name);
       if (first.isPresent() && (!columns.isEmpty() || StoredSeries.hasIntervals(groupOf(first.get(), arrays)))) {
-        return rows(table(first.get(), groupOf(first.get(), arrays)), prefix, columns);
+        List<NamedArray> group = PynappleParts.of(groupOf(first.get(), arrays)).content();
+        return rows(StoredTable.of(group, (int) first.get().length()), prefix, columns);
       }
     }
     throw source.refusal(
         "must be a column of the trials, a file, or one of the arrays of " + path + ": " + SafeText.list(arrays, 20, NamedArray::name));
+  }
+
+  /** All arrays must belong to the signal: they are one array and perhaps its times, or the columns of a table. */
+  private SignalRows ofWhole(List<NamedArray> all) throws IOException {
+    PynappleParts parts = PynappleParts.of(all);
+    if (parts.hasColumnsOfIntervals()) {
+      throw source.refusal(
+          "has intervals with metadata, which are not read from a file of pynapple. Pass what pynapple.load_file returns to the Python "
+              + "client, or save its as_dataframe() as a CSV file; for the intervals alone, give FILE:start,end");
+    }
+    List<NamedArray> arrays = parts.content().stream().filter(each -> all.size() == 1 || !StoredSeries.isDescription(each)).toList();
+    for (NamedArray array : arrays.size() <= 2 ? arrays : List.<NamedArray>of()) {
+      StoredSeries series = new StoredSeries(array, groupOf(array, all));
+      if (arrays.size() == 1 || series.times().isPresent() && !StoredSeries.qualifiesTimes(array)) {
+        return rows(series);
+      }
+    }
+    if (!arrays.isEmpty() && arrays.stream()
+        .allMatch(
+            each -> each.isVector() && each.length() == arrays.getFirst().length() && each.group().equals(arrays.getFirst().group()))) {
+      AttributeTable table = StoredTable.of(arrays, (int) arrays.getFirst().length());
+      if (!SignalTable.timeColumns(table).isEmpty()) {
+        return rows(table, "", "");
+      }
+    }
+    throw source.refusal(
+        "the arrays of " + path + " do not make one signal; name the one to use, as in FILE:ARRAY: "
+            + SafeText.list(arrays, 20, NamedArray::name));
   }
 
   /** The array with this name, or whose path ends so. */
@@ -78,24 +103,5 @@ record SignalFile(SignalSource source, Path path, SignalWindows windows, Optiona
 
   private static List<NamedArray> groupOf(NamedArray array, List<NamedArray> arrays) {
     return arrays.stream().filter(each -> each.group().equals(array.group())).toList();
-  }
-
-  /** The vectors of a group that are as long as one of them, without the bookkeeping of NWB and pynapple. */
-  private static AttributeTable table(NamedArray first, List<NamedArray> group) throws IOException {
-    List<String> names = group.stream().map(NamedArray::last).toList();
-    AttributeTable table = AttributeTable.ofRows((int) first.length());
-    for (NamedArray array : group) {
-      String name = array.last();
-      boolean ragged = names.contains(name + "_index") || name.endsWith("_index") && names.contains(name.replaceFirst("_index$", ""));
-      boolean ofPynapple = name.equals("type") && array.length() == 1 && array.texts()[0].equals("IntervalSet");
-      if (array.isVector() && array.length() == first.length() && !name.equals("id") && !ragged && !ofPynapple) {
-        double factor = TimeScale.unit(array) / Spelling.secondsPerUnit(name, 1);
-        boolean times = Meaning.BIN_TIME.fits(name) || Meaning.BEGINNING_OF_TRIAL.fits(name) || Meaning.END_OF_TRIAL.fits(name);
-        table = times && !Double.isNaN(factor)
-            ? table.with(name, Arrays.stream(array.numbers()).map(time -> factor * time).toArray())
-            : table.with(name, array.texts());
-      }
-    }
-    return table;
   }
 }

@@ -69,6 +69,12 @@ record SignalRows(
     };
   }
 
+  /** The kind that the names of all channels state; otherwise smooth. */
+  static SignalKind continuousIn(List<String> channels) {
+    List<SignalKind> kinds = channels.stream().map(SignalRows::continuousIn).distinct().toList();
+    return kinds.size() == 1 ? kinds.getFirst() : SignalKind.SMOOTH;
+  }
+
   static void requireFewChannels(SignalSource source, int channels) {
     if (channels > SignalReader.MAX_CHANNELS) {
       throw source.refusal(

@@ -7,6 +7,7 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.SafeText;
 import io.entrain.recordings.SessionPart;
 import io.entrain.recordings.SignalKind;
+import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.session.Meaning;
 import io.entrain.recordings.session.Spelling;
 import io.entrain.recordings.signal.SignalRows.Channels;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 final class SignalTable {
   private static final String FROM = "time_from_";
   private static final Pattern PANDAS_INDEX = Pattern.compile("(?i)_|index|unnamed.*");
+  private static final Set<String> IDENTIFIERS = Set.of("id", "index", "number");
 
   private final SignalSource source;
   private final SignalWindows windows;
@@ -81,16 +83,18 @@ final class SignalTable {
   SignalRows rows(Optional<SignalKind> wanted) {
     double[] timesS = seconds(time);
     Optional<String> end = end(wanted, timesS);
-    boolean events = wanted.equals(Optional.of(SignalKind.EVENTS));
+    boolean events = wanted.map(SignalKind.EVENTS::equals).orElseGet(() -> end.filter(name -> hasNoLengths(name, timesS)).isPresent());
     boolean boxes = end.isPresent() && !events;
-    List<String> columns = valueColumns().stream().filter(name -> !end.equals(Optional.of(name))).toList();
+    String bare = place + time + end.map(name -> "," + name).orElse("");
+    List<String> columns = valueColumns().stream().filter(name -> !end.equals(Optional.of(name)))
+        .filter(name -> !named.isEmpty() || !events && !boxes || !repeatsEnd(name, end, timesS, bare) && !numbersRows(name, bare)).toList();
     List<String> texts = columns.stream().filter(this::hasTexts).toList();
     List<String> numbers = columns.stream().filter(name -> !texts.contains(name)).toList();
     if (texts.size() > 1 || texts.size() == 1 && numbers.size() > (events || boxes ? 1 : 0)) {
       throw source.refusal(
           ("has the columns %s, of which %s has texts. Name those to use, as in %s. One column of texts names kinds of events, which "
               + "can have their sizes in one column of numbers if `signal_kind` says that they are events").formatted(
-                  String.join(", ", columns), texts.getLast(), place + time + end.map(name -> "," + name).orElse("") + ","
+                  String.join(", ", columns), texts.getLast(), bare + ","
                       + (numbers.isEmpty() ? texts : numbers).getFirst()));
     }
     SignalRows.requireFewChannels(source, numbers.size());
@@ -98,17 +102,23 @@ final class SignalTable {
     int[] timed = timed(timesS, sized && !events && !boxes);
     Channels channels = texts.isEmpty() || timed.length == 0
         ? sized ? new Channels(numbers, numbers.stream().map(this::numbers).toList()) : Channels.ofOnes(source, table.rows())
-        : labelled(texts.getFirst(), timed, sized ? numbers(numbers.getFirst()) : Vectors.of(table.rows(), _ -> 1));
+        : labelled(texts.getFirst(), timed, bare, sized ? numbers(numbers.getFirst()) : Vectors.of(table.rows(), _ -> 1));
     if (boxes) {
       double[] stopsS = stopsS(end.get(), timesS, timed, channels);
+      if (wanted.isEmpty() && !texts.isEmpty()) {
+        requireLengths(
+            channels, Indices.where(timed, row -> stopsS[row] == timesS[row]), Indices.where(timed, row -> stopsS[row] > timesS[row]));
+      }
       return rows(
-          channels, sized ? Form.SIZED_BOXES : Form.BOXES, timed, own -> Intervals.boxes(own, timesS, stopsS, channels.values(), sized));
+          channels, sized ? Form.SIZED_BOXES : Form.BOXES, Optional.of(SignalKind.INTERVALS), timed,
+          own -> Intervals.boxes(own, timesS, stopsS, channels.values(), sized));
     }
     Form form = sized ? Form.NUMBERS : texts.isEmpty() ? Form.TIMES : Form.LABELS;
-    return rows(channels, form, timed, own -> Track.sorted(own, timesS, channels.values()));
+    Optional<SignalKind> stated = Optional.of(SignalKind.EVENTS).filter(_ -> !sized || events && wanted.isEmpty());
+    return rows(channels, form, stated, timed, own -> Track.sorted(own, timesS, channels.values()));
   }
 
-  private SignalRows rows(Channels channels, Form form, int[] timed, Function<int[], Track> track) {
+  private SignalRows rows(Channels channels, Form form, Optional<SignalKind> stated, int[] timed, Function<int[], Track> track) {
     Map<List<String>, List<Integer>> rows = Arrays.stream(timed).boxed().collect(Collectors.groupingBy(row -> key(table, trial, row)));
     List<List<String>> keys = keysOfTrials(rows);
     Map<List<String>, Track> tracks = new HashMap<>();
@@ -116,9 +126,53 @@ final class SignalTable {
         row -> tracks.computeIfAbsent(
             keys.get(row), key -> track.apply(rows.getOrDefault(key, List.of()).stream().mapToInt(Integer::intValue).toArray())))
         .toList();
-    List<SignalKind> units = channels.names().stream().map(SignalRows::continuousIn).distinct().toList();
-    Optional<SignalKind> stated = Optional.of(form.isBoxes() ? SignalKind.INTERVALS : SignalKind.EVENTS).filter(_ -> form != Form.NUMBERS);
-    return new SignalRows(channels.names(), form, stated, units.size() == 1 ? units.getFirst() : SignalKind.SMOOTH, used, fromS());
+    return new SignalRows(channels.names(), form, stated, SignalRows.continuousIn(channels.names()), used, fromS());
+  }
+
+  /** BIDS gives events the duration 0, or none. */
+  private boolean hasNoLengths(String end, double[] timesS) {
+    double[] stopsS = stopsS(end, timesS);
+    return timesS.length > 0 && IntStream.range(0, timesS.length)
+        .allMatch(row -> stopsS[row] == timesS[row] || Double.isNaN(stopsS[row]) && Meaning.DURATION_OF_TRIAL.fits(end));
+  }
+
+  /** A kind that occurs only in rows without a length would vanish among the intervals. */
+  private void requireLengths(Channels channels, int[] instants, int[] lasting) {
+    for (int channel = 0; channel < channels.names().size(); channel++) {
+      double[] values = channels.values().get(channel);
+      if (Arrays.stream(instants).anyMatch(row -> values[row] != 0) && Arrays.stream(lasting).allMatch(row -> values[row] == 0)) {
+        throw source.refusal(
+            "has intervals, but those of the kind " + SafeText.quoted(channels.names().get(channel)) + " last no time. Give them as a "
+                + "signal of their own, or say with `signal_kind` that all are events");
+      }
+    }
+  }
+
+  /** Whether a column has the ends or the durations once more, which it must do without contradiction. */
+  private boolean repeatsEnd(String column, Optional<String> end, double[] timesS, String bare) {
+    if (end.isEmpty() || !Meaning.END_OF_TRIAL.fits(column) && !Meaning.DURATION_OF_TRIAL.fits(column)) {
+      return false;
+    }
+    if (Arrays.stream(Vectors.difference(stopsS(column, timesS), stopsS(end.get(), timesS)))
+        .anyMatch(apartS -> Math.abs(apartS) > SignalLayout.STEP_S)) {
+      throw source.refusal(
+          "its columns %s and %s give different ends; remove one, or name the columns to use, as in %s".formatted(end.get(), column, bare));
+    }
+    return true;
+  }
+
+  /** Whether a column identifies each event or interval. Numbers that identify something are no sizes. */
+  private boolean numbersRows(String column, String bare) {
+    List<String> words = Spelling.of(column).words();
+    if (words.isEmpty() || !IDENTIFIERS.contains(words.getLast()) || !hasWholeNumbers(column)) {
+      return false;
+    } else if (Set.copyOf(table.texts(column)).size() < table.rows()) {
+      throw source.refusal(
+          ("its column %1$s seems to name kinds, and not sizes. Write kinds as texts, or name the columns to use: %2$s without it, or "
+              + "%2$s,%1$s for sizes").formatted(column, bare));
+    }
+    notes.accept("the column " + column + " only numbers the rows, and is left out; to use it, give " + bare + "," + column);
+    return true;
   }
 
   /** The column with the end or the duration of each row. Beside a plain time, it may be a value like any other, such as an offset. */
@@ -169,12 +223,17 @@ final class SignalTable {
     return timed;
   }
 
-  private Channels labelled(String column, int[] timed, double[] sizes) {
+  private Channels labelled(String column, int[] timed, String bare, double[] sizes) {
     List<String> cells = table.texts(column);
+    Doubts.listIn(cells).filter(_ -> named.isEmpty()).ifPresent(cell -> {
+      throw source.refusal(
+          "the column %1$s has lists of numbers, such as %2$s; name the columns to use: %3$s without it, or %3$s,%1$s if they name kinds"
+              .formatted(column, SafeText.quoted(cell), bare));
+    });
     Arrays.stream(timed).filter(row -> AttributeTable.isMissing(cells.get(row))).findFirst().ifPresent(row -> {
       throw source.refusal(
           "the column %s names no kind of event in row %d; fill it in, or give only the times with %s"
-              .formatted(column, row + 1, place + time));
+              .formatted(column, row + 1, bare));
     });
     List<String> labels = IntStream.range(0, cells.size()).mapToObj(row -> cells.get(Arrays.binarySearch(timed, row) < 0 ? timed[0] : row))
         .toList();
@@ -254,7 +313,12 @@ final class SignalTable {
     AttributeTable trials = windows.table();
     Optional<String> column = trial.map(
         _ -> Meaning.TRIAL.in(trials.columns()).or(() -> Optional.of("id").filter(trials::has))
-            .orElseThrow(() -> source.refusal("has a column trial, but the table of trials has none that numbers them")));
+            .orElseThrow(
+                () -> source.refusal(
+                    trials.rows() == 1
+                        ? "has a column trial, but describes only one trial; remove the column"
+                        : "has a column trial, but the table of trials has none that numbers them; give that table a column trial with the same "
+                            + "numbers")));
     List<List<String>> keys = IntStream.range(0, trials.rows()).mapToObj(row -> key(trials, column, row)).toList();
     if (trial.isEmpty()) {
       windows.requireOneClock(source, hasSessions);
@@ -273,6 +337,11 @@ final class SignalTable {
       return fromS;
     }
     String event = time.substring(FROM.length());
+    if (windows.table().rows() == 1 && !windows.table().has(event)) {
+      throw source.refusal(
+          "has the column " + time + ", but the time of " + event + " is not known here. " + windows.clockRule()
+              + ", in a column called time");
+    }
     double[] zeroS = Vectors.select(windows.eventS(event), windows.used());
     if (trial.isEmpty() && windows.table().rows() > 1 || Arrays.stream(zeroS).anyMatch(Double::isNaN)) {
       throw source.refusal(time + " needs a column trial, and a time of " + event + " in each trial");

@@ -7,6 +7,7 @@ import io.entrain.recordings.session.storage.Hdf5Arrays;
 import io.entrain.recordings.session.storage.NamedArray;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a file says about one of its arrays as a signal. No values are read.
@@ -16,6 +17,7 @@ import java.util.Optional;
 record StoredSeries(NamedArray array, List<NamedArray> group) {
   static final String DATA = "data";
   static final String TIMESTAMPS = "timestamps";
+  static final String COLUMNS = "columns";
 
   Optional<NamedArray> beside(String name) {
     return group.stream().filter(each -> each.last().equals(name)).findFirst();
@@ -38,6 +40,34 @@ record StoredSeries(NamedArray array, List<NamedArray> group) {
   Optional<NamedArray> times() {
     return group.stream().filter(each -> !isTimes() && array.shape().length < 3 && each.isVector() && each.length() == rows())
         .filter(each -> Meaning.BIN_TIME.fits(each.last())).findFirst();
+  }
+
+  /** The number beside it that is a sampling rate, unless the group has the activity, whose rate it then is. */
+  Optional<NamedArray> rate() {
+    boolean ofActivity = group.stream().filter(each -> !each.name().equals(array.name()) && !Meaning.BIN_TIME.fits(each.last())).anyMatch(
+        each -> each.is(NamedArray.Form.LIST)
+            || Stream.of(Meaning.SPIKE_TIME, Meaning.COUNTS, Meaning.RATES)
+                .anyMatch(meaning -> each.length() > 1 && each.rank(meaning) >= 0));
+    return group.stream().filter(each -> !ofActivity && isRate(each)).findFirst();
+  }
+
+  private static boolean isRate(NamedArray array) {
+    return array.is(NamedArray.Form.NUMBERS) && array.length() == 1 && Meaning.SAMPLING_RATE.fits(array.last());
+  }
+
+  /** Whether an array has the rate of another one, or the names of its channels. */
+  static boolean isDescription(NamedArray array) {
+    return isRate(array) || array.last().equals(COLUMNS);
+  }
+
+  /** Whether an array says where its times belong or when they end, which only a table can use. */
+  static boolean qualifiesTimes(NamedArray array) {
+    return Stream.of(Meaning.TRIAL, Meaning.END_OF_TRIAL, Meaning.DURATION_OF_TRIAL).anyMatch(meaning -> meaning.fits(array.last()));
+  }
+
+  /** The member of a TsGroup of pynapple to which each row belongs. */
+  Optional<NamedArray> members() {
+    return beside("index").filter(each -> each.length() == rows() && beside("keys").isPresent());
   }
 
   /** The kind that NWB states by the type of a series, or by its continuity. */

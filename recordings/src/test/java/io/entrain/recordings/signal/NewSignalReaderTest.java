@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.files.Json;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SignalKind;
 import io.entrain.recordings.SignalLayout;
@@ -64,6 +66,31 @@ class NewSignalReaderTest {
     assertThatThrownBy(() -> read(SignalKind.EVENTS, 5, "time\n0.1\n")).hasMessageContaining("needs a column of numbers");
     assertThatThrownBy(() -> read(SignalKind.EVENTS, 0, "time,x\n0.1,4\n")).hasMessageContaining("without sizes");
     assertThatThrownBy(() -> read(SignalKind.SMOOTH, 0, "time\n0.1\n")).hasMessageContaining("has learned a smooth series");
+  }
+
+  @Test
+  void shouldRefuseEventsAndIntervalsOutsideTheTrial() throws IOException {
+    assertThatThrownBy(() -> read(SignalKind.EVENTS, 0, "time\n5.1\n")).hasMessageContainingAll("only outside", "from 0 s to 0.4 s");
+    assertThatThrownBy(() -> read(SignalKind.EVENTS, 0, "time\n0\n100\n")).hasMessageContainingAll("far outside", "_ms");
+    assertThatThrownBy(() -> read(SignalKind.INTERVALS, 0, "start_time,stop_time\n5.1,5.2\n")).hasMessageContaining("only outside");
+    assertThat(read(SignalKind.EVENTS, 0, "time_ms\n100\n1500\n")).containsExactly(0, 1, 0);
+    assertThat(read(SignalKind.EVENTS, 0, "time\n")).containsExactly(0, 0, 0);
+  }
+
+  @Test
+  void shouldSayThatANewSignalHasOneTrialAndOneClock() {
+    assertThatThrownBy(() -> read(SignalKind.EVENTS, 0, "time_from_cue\n0.1\n")).hasMessageContaining("in a column called time");
+    assertThatThrownBy(() -> read(SignalKind.EVENTS, 0, "trial,time\n1,0.1\n")).hasMessageContaining("remove the column");
+  }
+
+  @Test
+  void shouldReadOnePairAsAnInterval() {
+    new Hdf5Writer(FileHeader.current("")).doubles("d", new double[] {0.1, 0.2}, 1, 2).write(folder.resolve("new.h5"));
+    SignalLayout layout =
+        new SignalLayout(List.of(new Signal("s", false, List.of("s"))), TIMING, Map.of("s", new Reading(SignalKind.INTERVALS, 0)));
+    float[] expected = new float[layout.steps()];
+    Arrays.fill(expected, SignalLayout.step(0.1), SignalLayout.step(0.2), 1);
+    assertThat(new NewSignalReader(layout, List.of()).read(List.of("s=" + folder.resolve("new.h5"))).get(0)).isEqualTo(expected);
   }
 
   @Test
