@@ -81,7 +81,7 @@ public record NewSignalReader(SignalLayout layout, List<float[]> learned) {
         .anyMatch(timeS -> Math.abs(timeS - timing.startS()) > Math.max(FAR_S, 2 * timing.lengthS()));
     if (lost || far) {
       throw cutter.source().refusal(
-          "has %s %s outside the trial, which goes from %s to %s. %s; if they are in ms, end the names of their columns with _ms. For none, give no rows"
+          "has %s %s outside the trial, which goes from %s to %s. %s, or in ms if the name of their column ends with _ms"
               .formatted(
                   kind.word(), lost ? "only" : "far", Track.seconds(timing.startS()), Track.seconds(timing.startS() + timing.lengthS()),
                   cutter.windows().clockRule()));

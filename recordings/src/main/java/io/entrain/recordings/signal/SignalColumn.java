@@ -27,7 +27,7 @@ record SignalColumn(SignalSource source, SignalWindows windows) {
     Doubts.listIn(cells()).filter(_ -> !kinds.given(source).equals(Optional.of(SignalKind.HELD))).ifPresent(cell -> {
       throw source.refusal(
           "has lists of numbers, such as " + SafeText.quoted(cell) + ". If they are the times of events, give a table with a row for each "
-              + "event and the column time, as explode() of pandas makes it. If they name conditions, say with `signal_kind` that it is held");
+              + "event and the column time, as explode() of pandas makes it. If they name conditions, give it the `signal_kind` held");
     });
     Optional<SignalKind> known = kinds.given(source).or(() -> Optional.of(SignalKind.HELD).filter(_ -> hasTexts()));
     if (known.isPresent()) {

@@ -317,7 +317,7 @@ final class SignalTable {
                 () -> source.refusal(
                     trials.rows() == 1
                         ? "has a column trial, but describes only one trial; remove the column"
-                        : "has a column trial, but the table of trials has none that numbers them; give that table a column trial with the same "
+                        : "has a column trial, but the table of trials has none that numbers them; give it one with the same "
                             + "numbers")));
     List<List<String>> keys = IntStream.range(0, trials.rows()).mapToObj(row -> key(trials, column, row)).toList();
     if (trial.isEmpty()) {
