@@ -46,8 +46,11 @@ def save(found: Array, target: h5py.File, given: Mapping[str, Any], trials: Any)
             "session: is one series of values; give the bins of a single unit as a table with the columns unit, time and count, and a Tsd "
             "with the unit of each spike as its to_tsgroup()")
     order = _roles(array, given)
+    for axis in (axis for axis, each in zip(array.axes, order) if each not in (TRIAL, UNIT)):
+        axis.require_used("session")
     if TRIAL in order:
         array = _in_order_of_trials(array, order.index(TRIAL), trials)
+        _require_in_table(array.axes[order.index(TRIAL)], trials)
         _require_documented_axes(array, given, trials)
         for name, column in _trial_columns(array.axes[order.index(TRIAL)]).items() if trials is None else ():
             target[f"trials/{name}"] = saved_tables.stored_column(column)
@@ -89,7 +92,7 @@ def _save_matrices(parts: List[Array], target: h5py.File, given: Mapping[str, An
         raise EntrainError(
             "session: the matrices of its trials have labels, or differ in their unit; join them in one object with the axes trial and "
             "time, as concat of pandas or xarray does, or give plain arrays")
-    _require_unsorted(_table(trials))
+    _require_unsorted(saved_tables.trials_in_memory(trials))
     stored = [target.create_dataset(f"#refs#/{i}", data=part.numbers("session").astype(float)).ref for i, part in enumerate(parts)]
     unit = parts[0].unit or ("counts" if all(part.values.dtype.kind in "biu" for part in parts) else "")
     _state(target.create_dataset("activity", data=stored, dtype=h5py.ref_dtype), given, [TRIAL, "", ""], unit)
@@ -112,28 +115,32 @@ def _save_times(array: Array, axis: int, target: h5py.File, given: Mapping[str, 
     return array, True
 
 
-def _table(trials: Any) -> Optional[Table]:
-    return None if trials is None or isinstance(trials, (str, os.PathLike)) else data.table("trials", trials)
-
-
 def _trial_columns(axis: Axis) -> Dict[str, Array]:
-    return {**({} if axis.labels is None else {TRIAL: axis.labels}), **axis.coordinates}
+    return {**({} if axis.labels is None else {axis.name if axis.name.endswith("_id") else TRIAL: axis.labels}), **axis.coordinates}
 
 
 def _in_order_of_trials(array: Array, axis: int, trials: Any) -> Array:
     """Labelled trials are joined to the rows of the table by its column of ids or by its index. Others have its order."""
-    own, table = array.axes[axis], _table(trials)
-    if own.labels is not None and table is not None:
-        labels.require_distinct("session", own)
-        columns = labels.columns("trials", table)
-        ids = next((columns[name] for name in (TRIAL, "trial_id", "id") if name in columns), table.rows.labels if table.rows else None)
-        if ids is not None and len(ids) == len(own.keys) and labels.are_among(own.keys, ids.cells()):
-            return array.taken(labels.positions(ids.cells(), own.keys, "session"), axis)
+    own, table = array.axes[axis], saved_tables.trials_in_memory(trials)
+    order = labels.order_of_trials("session", own, table)
+    if order is not None:
+        return array.taken(order, axis)
     if trials is not None and labels.is_shuffled(own):
         raise EntrainError(
             f"session: its trials have the order {labels.listed(own.keys)}; give a DataFrame of trials with these in a column trial")
     _require_unsorted(table)
     return array
+
+
+def _require_in_table(axis: Axis, trials: Any) -> None:
+    """A separate table takes the place of the coordinates of the trials, so it must say the same."""
+    table = saved_tables.trials_in_memory(trials)
+    known = {} if table is None else labels.columns("trials", table)
+    for name in axis.binding if trials is not None else ():
+        if name not in known or list(map(labels.key, known[name].cells())) != list(map(labels.key, axis.coordinates[name].cells())):
+            raise EntrainError(
+                f"session: its coordinate {name} is not a column of trials with the same values; give a DataFrame of trials that has it, "
+                f"or the session with drop_vars({name!r})")
 
 
 def _require_unsorted(table: Optional[Table]) -> None:

@@ -14,7 +14,7 @@ from typing import Any, Callable, Dict, Iterable, List, Mapping
 import numpy as np
 
 from .errors import EntrainError
-from .forms import SECONDS, Array, Axis, Form, Nwb, Sparse, Stated, Table
+from .forms import SECONDS, TIME, UNIT, Array, Axis, Form, Nwb, Sparse, Stated, Table, end, role, words
 
 _SINGLE = (str, numbers.Number, np.bool_, np.datetime64, datetime.date, datetime.timedelta, os.PathLike, type(None))
 _LISTS = (list, tuple, range, collections.abc.Set, collections.abc.ValuesView, collections.abc.Iterator)
@@ -33,6 +33,14 @@ WRITTEN_UNITS = {
 
 def read(name: str, given: Any) -> Form:
     """What the argument ``name`` states. A single value is an array without axes."""
+    found = described(name, given)
+    for axis in found.axes if isinstance(found, Array) and found is not given else ():
+        axis.require_used(name)
+    return found
+
+
+def described(name: str, given: Any) -> Form:
+    """As ``read``, for a caller that uses the coordinates of each axis, or else calls ``Axis.require_used``."""
     if isinstance(given, (Array, Table, Sparse, Nwb)):
         return given
     for known in map(_type_name, type(given).__mro__):
@@ -60,6 +68,7 @@ def array(name: str, given: Any) -> Array:
         dense[found.rows, found.columns] = found.values
         return _plain(dense)
     if isinstance(found, Table) and found.rows is not None and found.columns:
+        found.rows.require_used(name)
         return _stacked(name, list(found.columns.values()), found.header).transposed((1, 0))
     if not isinstance(found, Array):
         raise TypeError(f"{name}: takes an array of numbers, which this {type(given).__name__} is not")
@@ -70,7 +79,7 @@ def array(name: str, given: Any) -> Array:
 
 def table(name: str, given: Any) -> Table:
     """As ``read``, for an argument that must be a table. A Series is one with a single column."""
-    found = read(name, given)
+    found = described(name, given)
     if isinstance(found, Array) and len(found.axes) == 1 and (found.name or found.axes[0].coordinates):
         return Table({found.name or "value": found}, found.axes[0], stated=found.stated)
     if not isinstance(found, Table):
@@ -280,23 +289,43 @@ def _variable(name: str, given: Any) -> Array:
     return _with_unit(_column(name, given.data), given.attrs.get("units", given.attrs.get("unit")))
 
 
-def _dimension(name: str, given: Any, dimension: str) -> Axis:
-    """A dimension without labels of its own has those of its only coordinate, or of the one called ``time``."""
+def _dimension(name: str, given: Any, dimension: str, variable: object = None) -> Axis:
+    """Its labels are its index, or else a coordinate with its times or its ids. Times replace the numbers of bins and frames."""
     along = {str(key): _variable(name, each) for key, each in given.coords.items() if each.dims == (dimension,)}
-    own = next((key for key in (dimension, "time", "unit_id", "id") if key in along), "" if dimension.startswith("dim_") else dimension)
+    times = [key for key in along if _names_times(key) and role(dimension) in ("", TIME)]
+    counters = [key for key in times if {"bin", "frame"}.intersection(words(key)) and Axis(key, along[key]).times_s(name) is None]
+    if len(counters) < len(times) and role(dimension) == TIME:
+        along = {key: each for key, each in along.items() if key not in counters}
+    ids = ("unit_id", "id") if role(dimension) in ("", UNIT) and not end(dimension) else ()
+    own = next((key for key in (dimension, *sorted(times, key=counters.__contains__), *ids, f"{dimension}_id") if key in along), dimension)
     labels = along.pop(own, None)
-    return Axis("" if own.startswith("dim_") else own, labels, along)
+    # A variable that is itself a coordinate, such as array.area, brings along the other descriptions of its labels.
+    binding = tuple(key for key in along if key != variable and (variable not in given.coords or labels is None or role(key)))
+    return Axis("" if own.startswith("dim_") else own, labels, along, binding, dimension)
+
+
+def _names_times(key: str) -> bool:
+    """Unlike ``reward_time``, it says nothing but that these are the times or the numbers of the rows."""
+    others = {word for word in words(key) if role(word) != TIME} - {*SECONDS, "start", "center", "centre", "id", "index", "number"}
+    return role(key) == TIME and (not others or key.startswith("time_from_"))
 
 
 def _data_array(name: str, given: Any) -> Array:
-    axes = tuple(_dimension(name, given, str(dimension)) for dimension in given.dims)
+    for key, each in given.coords.items():
+        if len(each.dims) != 1 and key != given.name:
+            remedy = "a table with a row for each element, as from to_dataframe()" if each.dims else f"its expand_dims({key!r})"
+            raise EntrainError(
+                f"{name}: cannot use its coordinate {key}, which belongs to no single axis; give its drop_vars({key!r}) if that does not "
+                f"matter, or else {remedy}")
+    axes = tuple(_dimension(name, given, str(dimension), given.name) for dimension in given.dims)
     return replace(_variable(name, given), axes=axes, name=str(given.name or ""))
 
 
 def _data_set(name: str, given: Any) -> Table:
+    if len(given.sizes) != 1 or any(len(each.dims) != 1 for each in given.data_vars.values()):
+        variables = ", ".join(map(str, given.data_vars))
+        raise TypeError(f"{name}: takes a Dataset only if it has one dimension; give one of its variables: {variables}")
     columns = {str(key): _data_array(name, each) for key, each in given.data_vars.items()}
-    if len(given.sizes) != 1 or any(len(each.axes) != 1 for each in columns.values()):
-        raise TypeError(f"{name}: takes a Dataset only if it has one dimension; give one of its variables: {', '.join(columns)}")
     return Table(columns, _dimension(name, given, str(next(iter(given.sizes)))))
 
 

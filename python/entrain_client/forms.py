@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import dataclass, field, replace
-from typing import Any, Dict, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Container, Dict, Iterator, List, Mapping, Optional, Sequence, Tuple, Union
 
 import numpy as np
 
@@ -14,6 +14,8 @@ _ROLES = {
     TIME: {"time", "t", "timestamp", "bin", "frame"}, TRIAL: {"trial"}, CONDITION: {"condition", "task"},
     UNIT: {"unit", "neuron", "cell", "cluster", "id"},
 }
+_PRE = {"pre", "presynaptic", "from", "source", "src", "sender"}
+_POST = {"post", "postsynaptic", "to", "target", "receiver"}
 SECONDS = {"s": 1, "sec": 1, "second": 1, "ms": 1e-3, "msec": 1e-3, "millisecond": 1e-3, "us": 1e-6, "µs": 1e-6, "microsecond": 1e-6}
 
 
@@ -28,13 +30,24 @@ def role(name: object) -> str:
     return next((each for each, known in _ROLES.items() if known.intersection(words(name))), "")
 
 
+def end(name: object) -> str:
+    """Which end of a synapse an axis or a column names, if any."""
+    named = set(words(name))
+    return "" if bool(named & _PRE) == bool(named & _POST) else "pre" if named & _PRE else "post"
+
+
 @dataclass(frozen=True, eq=False)
 class Axis:
-    """``coordinates``: further values for each position, such as metadata, or the levels of an index that has several."""
+    """``coordinates``: further values for each position, such as metadata, or the levels of an index that has several.
+
+    ``binding``: the names of those that must be used or refused. ``dimension``: what xarray calls the axis.
+    """
 
     name: str = ""
     labels: Optional["Array"] = None
     coordinates: Mapping[str, "Array"] = field(default_factory=dict)
+    binding: Tuple[str, ...] = ()
+    dimension: str = ""
 
     @property
     def role(self) -> str:
@@ -76,9 +89,16 @@ class Axis:
         name = self.name or (TIME if self.role == TIME else "")
         return {**({} if self.labels is None or name in ("", ROW) else {name: self.labels}), **self.coordinates}
 
+    def require_used(self, argument: str, used: Container[str] = ()) -> None:
+        """Refuses a binding coordinate that is not among those that the caller uses."""
+        for name in (each for each in self.binding if each not in used):
+            raise EntrainError(
+                f"{argument}: cannot use its coordinate {name}; give its set_index({self.dimension}={name!r}) if these are the labels of "
+                f"the axis, or else its drop_vars({name!r})")
+
     def taken(self, order: Any) -> "Axis":
         coordinates = {name: each.taken(order) for name, each in self.coordinates.items()}
-        return Axis(self.name, None if self.labels is None else self.labels.taken(order), coordinates)
+        return replace(self, labels=None if self.labels is None else self.labels.taken(order), coordinates=coordinates)
 
 
 @dataclass(frozen=True, eq=False)

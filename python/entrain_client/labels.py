@@ -5,7 +5,7 @@ from typing import Any, Dict, Iterable, List, Optional, Sequence, Tuple
 import numpy as np
 
 from .errors import EntrainError
-from .forms import TIME, Array, Axis, Table
+from .forms import TIME, TRIAL, Array, Axis, Table
 from .record import ROW
 
 ID_COLUMNS = ("unit_id", "id", "cluster_id", "unit")
@@ -105,6 +105,18 @@ def in_order_of_neurons(name: str, array: Array, axis: int, ids: np.ndarray) -> 
             f"{name}: its labels {listed(array.axes[axis].keys)} are not those of the neurons, {listed(ids)}; give these, or its "
             "to_numpy() if it has the order of the network")
     return array.taken(np.argsort(found), axis)
+
+
+def order_of_trials(name: str, axis: Axis, trials: Optional[Table]) -> Optional[List[int]]:
+    """The position on the axis for each row of the table, by its column of ids or by its index; None if these are not the labels."""
+    if axis.labels is None or trials is None:
+        return None
+    require_distinct(name, axis)
+    known = columns("trials", trials)
+    ids = next((known[each] for each in (axis.name, TRIAL, "trial_id", "id") if each in known), trials.rows.labels if trials.rows else None)
+    if ids is None or len(ids) != len(axis.keys) or not are_among(axis.keys, ids.cells()):
+        return None
+    return positions(ids.cells(), axis.keys, name)
 
 
 def columns(name: str, table: Table) -> Dict[Any, Array]:

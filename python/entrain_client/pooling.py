@@ -24,7 +24,7 @@ def is_list_of_sources(session: Any, trials: object, units: object) -> bool:
 
 
 def _is_source(each: Any) -> bool:
-    found = None if is_path(each) else data.read("session", each)
+    found = None if is_path(each) else data.described("session", each)
     if isinstance(found, Table):
         return found.rows is None or has_time_column(found.columns)
     return found is None or isinstance(found, Nwb) or isinstance(found, Array) and len(found.axes) == 3

@@ -20,9 +20,9 @@ from .record import Record
 from .recorded_counts import read_counts
 from .recorded_trials import RecordedTrials
 from .results import long_table
-from .saved_tables import Trials, periods_file, trials_file
+from .saved_tables import Trials, periods_file, trials_file, trials_in_memory
 from .sessions import Session, is_from, session_file
-from .signals import options as signal_options
+from .signals import Context, options as signal_options
 from .signatures import Unpack, takes
 from .spikes import Spikes
 from .tables import Tables, read_column, read_table
@@ -449,7 +449,7 @@ def convert(
             passed, window=arguments.window(window), trials=None if trials is None else trials_file(trials, Path(folder), reading),
             sessions=None if sessions is None else pooling.table_file(sessions, Path(folder), reading),
             stimulations=None if stimulations is None else periods_file("stimulations", stimulations, Path(folder)),
-            **signal_options(signals, passed.get("signal_kind"), Path(folder), offset_s))
+            **signal_options(signals, passed.get("signal_kind"), Path(folder), Context(offset_s, trials_in_memory(trials))))
         files = [session_file(session, Path(folder), given, units, trials)] if sessions is None else []
         with command.holding():
             (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))

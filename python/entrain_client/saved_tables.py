@@ -10,7 +10,7 @@ import numpy as np
 
 from . import arguments, data, labels
 from .errors import EntrainError
-from .forms import SECONDS, Array, words
+from .forms import SECONDS, Array, Table, words
 
 # A file; or a table with a row for each trial: a mapping of columns, a DataFrame, an IntervalSet of pynapple, or a table of PyNWB.
 Trials = Union[str, "os.PathLike[str]", Mapping[str, Any], Any]
@@ -24,6 +24,10 @@ def is_path(value: object) -> bool:
 
 def columns_of(name: str, given: Any) -> Dict[Any, Array]:
     return labels.columns(name, data.table(name, given))
+
+
+def trials_in_memory(trials: Any) -> Optional[Table]:
+    return None if trials is None or is_path(trials) else data.table("trials", trials)
 
 
 def with_limits(columns: Mapping[Any, Array]) -> Dict[Any, Array]:

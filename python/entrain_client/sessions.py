@@ -49,7 +49,7 @@ def session_file(session: Session, folder: Path, given: Optional[Mapping[str, An
 
 def _form(session: Any) -> Union[Array, Table, Nwb]:
     """A Series of numbers is a table, and a DataFrame whose columns are times is an array. One with lists of spikes has spike trains."""
-    found: Form = data.read("session", session)
+    found: Form = data.described("session", session)
     if isinstance(found, Sparse) or isinstance(found, Table) and found.header.role == TIME:
         return data.array("session", found)
     if isinstance(found, Array) and not found.axes:
@@ -110,7 +110,7 @@ def is_from(session: Session, nwb: Any) -> bool:
     """Whether a session or a table is this NWBFile, a part of it, or the file from which it was read."""
     if isinstance(session, (str, os.PathLike)):
         return bool(nwb.container_source) and Path(session).resolve() == Path(nwb.container_source).resolve()
-    found = None if session is None else data.read("session", session)
+    found = None if session is None else data.described("session", session)
     return isinstance(found, Nwb) and found.content is nwb or isinstance(found, (Array, Table)) and found.stated.origin is nwb
 
 
@@ -121,6 +121,8 @@ def _listed_trains(found: Array) -> Table:
     if len(found.axes) == 1 and len(found) > 0 and not data.is_nested(found):
         raise EntrainError("session: is one vector; give the spike times of a single unit as [times]")
     labels.require_distinct("session", found.axes[0])
+    for axis in found.axes[1:]:
+        axis.require_used("session")
     if data.is_nested(found):
         parts = [data.array("session", each) for each in found.values]
     else:

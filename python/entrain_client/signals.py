@@ -3,7 +3,7 @@
 import os
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
+from typing import Any, Callable, Dict, List, Mapping, NamedTuple, Optional, Tuple
 
 import numpy as np
 
@@ -14,16 +14,20 @@ from .forms import TIME, TRIAL, UNIT, Array, Form, Table, role, words
 _ANGLES = ("radians", "degrees")
 _KINDS = ("smooth", "held", "intervals", "events")
 
-# Returns the seconds that are added to the times of an NWBFile.
-Offset = Callable[[Any], float]
+
+class Context(NamedTuple):
+    """``offset_s``: returns the seconds that are added to the times of an NWBFile. ``trials``: their table, if it is in memory."""
+
+    offset_s: Callable[[Any], float] = lambda _: 0
+    trials: Optional[Table] = None
 
 
 def saved(given: Any, folder: Path) -> Optional[List[str]]:
     """The values of the option ``signals``, with a file in the folder for each signal that is in memory."""
-    return options(given, None, folder, lambda _: 0)["signals"]
+    return options(given, None, folder, Context())["signals"]
 
 
-def options(given: Any, kinds: Any, folder: Path, offset_s: Offset) -> Dict[str, Optional[List[str]]]:
+def options(given: Any, kinds: Any, folder: Path, context: Context) -> Dict[str, Optional[List[str]]]:
     """The options ``signals`` and ``signal_kind`` of a conversion. The ``kinds`` of the user replace those that the objects state."""
     listed = [f"{name}={kind}" for name, kind in kinds.items()] if isinstance(kinds, Mapping) else command.texts("signal_kind", kinds or ())
     if not isinstance(given, Mapping):
@@ -31,14 +35,14 @@ def options(given: Any, kinds: Any, folder: Path, offset_s: Offset) -> Dict[str,
     named = {each.rpartition("=")[0].strip() for text in listed for each in text.split(",")}
     sources = []
     for number, (name, signal) in enumerate(given.items(), 1):
-        source, kind = _source(f"signals {name}", signal, folder / f"signal-{number}", offset_s)
+        source, kind = _source(f"signals {name}", signal, folder / f"signal-{number}", context)
         sources.append(f"{name}={source}")
         if kind and str(name) not in named:
             listed.append(f"{name}={kind}")
     return {"signals": sources, "signal_kind": listed or None}
 
 
-def _source(name: str, signal: Any, stem: Path, offset_s: Offset) -> Tuple[str, str]:
+def _source(name: str, signal: Any, stem: Path, context: Context) -> Tuple[str, str]:
     """A signal as the command names it, and the kind that it states."""
     has_width = isinstance(signal, tuple) and len(signal) == 2 and not data.is_single(signal[0]) and data.is_single(signal[1])
     signal, width = (signal[0], f"@{arguments.time(signal[1], name)}") if has_width else (signal, "")
@@ -46,7 +50,7 @@ def _source(name: str, signal: Any, stem: Path, offset_s: Offset) -> Tuple[str, 
         return os.fspath(signal), ""
     found = data.read(name, signal)
     if isinstance(found, Table) and (found.rows is None or not width and _has_times(name, found)):
-        columns = _columns(name, found, offset_s)
+        columns = _columns(name, found, context)
         values = [column for label, column in columns.items() if not role(label) and label != "session"]
         return f"{saved_tables.save(columns, stem.with_suffix('.csv'))}{width}", _kind(name, found, values)
     array = data.array(name, found)
@@ -54,7 +58,7 @@ def _source(name: str, signal: Any, stem: Path, offset_s: Offset) -> Tuple[str, 
         raise EntrainError(f"{name}: a table needs its times in a column or an index called time, or start_time and stop_time")
     if not array.axes:
         raise TypeError(f"{name}: takes a column of the trials, a file, a table or an array, not a single value")
-    return _of_array(name, array, stem, width, offset_s) + width, _kind(name, array, [array])
+    return _of_array(name, array, stem, width, context) + width, _kind(name, array, [array])
 
 
 def _has_times(name: str, table: Table) -> bool:
@@ -71,7 +75,7 @@ def _kind(name: str, found: Form, values: List[Array]) -> str:
     return units.pop()
 
 
-def _columns(name: str, table: Table, offset_s: Offset) -> Dict[Any, Array]:
+def _columns(name: str, table: Table, context: Context) -> Dict[Any, Array]:
     """Those of a table, with the levels of its index that say when and in which trial. A group of times has a kind for each member."""
     if table.stated.meaning == "events":
         times = [each.values for each in table.columns.values()]
@@ -82,6 +86,8 @@ def _columns(name: str, table: Table, offset_s: Offset) -> Dict[Any, Array]:
     for label in set(table.rows.columns() if table.rows else ()) - set(table.columns):
         if not (role(label) == TRIAL or label == "session" or role(label) == TIME and not has_own_times):
             del columns[label]
+    if table.rows is not None:
+        table.rows.require_used(name, columns)
     if table.rows is not None and TIME in columns and TIME not in table.columns:
         table.rows.times_s(name)
     columns.pop("timeseries", None)  # NWB lists there which series an interval concerns
@@ -91,14 +97,14 @@ def _columns(name: str, table: Table, offset_s: Offset) -> Dict[Any, Array]:
         elif data.is_nested(column):
             raise EntrainError(f"{name}: its column {label} has lists; give a DataFrame with only the times and the values that are inputs")
         if table.stated.origin is not None and label in ("start_time", "stop_time", "timestamp"):
-            columns[label] = replace(column, values=column.values + offset_s(table.stated.origin))
+            columns[label] = replace(column, values=column.values + context.offset_s(table.stated.origin))
     return columns
 
 
-def _of_array(name: str, array: Array, stem: Path, width: str, offset_s: Offset) -> str:
+def _of_array(name: str, array: Array, stem: Path, width: str, context: Context) -> str:
     """Its axes are (time), (time, channels), (trials, time) or (trials, time, channels), unless their names say something else."""
     if len(array.axes) == 1 and array.axes[0].role != TIME:
-        return _of_vector(name, array, stem, width)
+        return _of_vector(name, array, stem, width, context)
     has_trials = len(array.axes) > 2 or any(axis.role == TRIAL for axis in array.axes)
     expected = (TRIAL, TIME, UNIT)[not has_trials:][:len(array.axes)]
     found = labels.roles(name, _with_channels(array), expected)
@@ -112,10 +118,10 @@ def _of_array(name: str, array: Array, stem: Path, width: str, offset_s: Offset)
     channels = array.axes[-1] if expected[-1] == UNIT else None
     names = [] if channels is None or not channels.is_labelled or channels.counts_from_zero else list(map(str, channels.keys))
     if has_trials:
-        return _of_trials(name, array, None if width else times_s, names, stem)
+        return _of_trials(name, array, None if width else times_s, names, stem, context)
     content = {"d": array.numbers(name).astype(float), **({"columns": data.vector(name, names).values.astype(str)} if names else {})}
     if times_s is not None and not width:
-        content["t"] = times_s + (0 if array.stated.origin is None else offset_s(array.stated.origin))
+        content["t"] = times_s + (0 if array.stated.origin is None else context.offset_s(array.stated.origin))
     np.savez(stem.with_suffix(".npz"), **content)
     return str(stem.with_suffix(".npz"))
 
@@ -126,7 +132,7 @@ def _with_channels(array: Array) -> Array:
     return replace(array, axes=tuple(axes))
 
 
-def _of_vector(name: str, vector: Array, stem: Path, width: str) -> str:
+def _of_vector(name: str, vector: Array, stem: Path, width: str, context: Context) -> str:
     """The times of events, or with a ``width`` the values of bins. The index of a Series must not be one of times."""
     index = vector.axes[0]
     are_times = vector.unit == "s" or TIME in words(vector.name)
@@ -139,22 +145,35 @@ def _of_vector(name: str, vector: Array, stem: Path, width: str) -> str:
     if are_times and not width:
         vector = replace(vector, axes=(replace(index, labels=None),))
         return str(saved_tables.save({vector.name if vector.name.startswith("time_") else TIME: vector}, stem.with_suffix(".csv")))
+    if index.role == TRIAL and len(set(index.keys)) == len(vector):
+        vector = _in_order_of_trials(name, vector, context)
     np.save(stem.with_suffix(".npy"), vector.numbers(name).astype(float))
     return str(stem.with_suffix(".npy"))
 
 
-def _of_trials(name: str, array: Array, times_s: Optional[np.ndarray], channels: List[str], stem: Path) -> str:
+def _in_order_of_trials(name: str, array: Array, context: Context) -> Array:
+    """Labelled trials are joined to their table. Ascending numbers that it does not have only count its rows."""
+    trials = array.axes[0]
+    order = labels.order_of_trials(name, trials, context.trials) if trials.is_labelled else None
+    if order is not None:
+        return array.taken(order)
+    if labels.is_shuffled(trials) or len(array) > 1 and any(isinstance(label, str) for label in trials.keys):
+        raise EntrainError(
+            f"{name}: its trials have the order {labels.listed(trials.keys)}; give a DataFrame of trials with these in a column trial, or "
+            "the signal without these labels, in the order of the trials")
+    return array
+
+
+def _of_trials(name: str, array: Array, times_s: Optional[np.ndarray], channels: List[str], stem: Path, context: Context) -> str:
     """With times, it becomes a table, whose trials the command finds by their labels. Without, it has the bins of each window."""
     trials, rows = array.axes[:2]
-    values = array.numbers(name).astype(float)
     if times_s is None or rows.counts_from_zero:
-        if labels.is_shuffled(trials):
-            raise EntrainError(f"{name}: its trials have the order {labels.listed(trials.keys)}; sort them as in the table of trials")
+        values = _in_order_of_trials(name, array, context).numbers(name).astype(float)
         np.savez(stem.with_suffix(".npz"), d=values, **({"columns": data.vector(name, channels).values.astype(str)} if channels else {}))
         return str(stem.with_suffix(".npz"))
     if trials.labels is None:
         raise EntrainError(f"{name}: has times, so its trials need labels, as in the column trial of the table of trials")
-    values = values.reshape(len(array) * len(times_s), -1)
+    values = array.numbers(name).astype(float).reshape(len(array) * len(times_s), -1)
     columns = {
         TRIAL: np.repeat(trials.labels.values, len(times_s)),
         rows.name if rows.name.startswith("time_from_") else TIME: np.tile(times_s, len(array)),

@@ -6,10 +6,7 @@ import numpy as np
 
 from . import data, labels, over_time, saved_tables
 from .errors import EntrainError
-from .forms import UNIT, Array, Axis, Sparse, Table, words
-
-_PRE = {"pre", "presynaptic", "from", "source", "src", "sender"}
-_POST = {"post", "postsynaptic", "to", "target", "receiver"}
+from .forms import UNIT, Array, Axis, Sparse, Table, end, words
 
 # Tells the command that the axes of a matrix were stated, and not assumed.
 _ORIENTED = {"oriented": np.ones((), int)}
@@ -23,7 +20,7 @@ def arrays(name: str, given: Any, ids: Ids, known: Optional[np.ndarray], chosen:
 
     ``chosen``: whether an option says which columns of a table are read.
     """
-    found = data.read(name, given)
+    found = data.described(name, given)
     if isinstance(found, Sparse):
         weights = None if found.values.dtype == bool else found.values
         return {**_matrix(found.rows, found.columns, weights, found.shape), **(_ORIENTED if found.oriented else {})}
@@ -37,18 +34,12 @@ def arrays(name: str, given: Any, ids: Ids, known: Optional[np.ndarray], chosen:
     return {**_by_ids(name, columns["post_id"], columns["pre_id"], columns["weight_ms"], *ids()), **_ORIENTED}
 
 
-def _end(name: object) -> str:
-    """Which end of a synapse an axis or a column names, if any."""
-    named = set(words(name))
-    return "" if bool(named & _PRE) == bool(named & _POST) else "pre" if named & _PRE else "post"
-
-
 def _is_list(table: Table) -> bool:
     """Whether it has a row for each synapse. The columns of a matrix are neurons, which its rows are, too."""
     if table.rows is None or table.rows.coordinates:
         return True
     has_names = any(isinstance(label, str) for label in table.columns)
-    has_end = any(_end(label) for label in table.columns) and not _end(table.header.name)
+    has_end = any(end(label) for label in table.columns) and not end(table.header.name)
     return has_names and (has_end or not table.rows.is_labelled)
 
 
@@ -68,7 +59,9 @@ def _columns(name: str, columns: Mapping[Any, Array]) -> Mapping[str, np.ndarray
 def _of_matrix(name: str, matrix: Array, ids: Ids, known: Optional[np.ndarray]) -> Mapping[str, np.ndarray]:
     if len(matrix.axes) != 2:
         raise EntrainError(f"{name}: has the shape {matrix.values.shape}: must be a matrix, with a row for each postsynaptic neuron")
-    ends = [_end(axis.name) for axis in matrix.axes]
+    for axis in matrix.axes:
+        axis.require_used(name)
+    ends = [end(axis.name) for axis in matrix.axes]
     if ends[0] == ends[1] and (ends[0] or any(axis.name and axis.role != UNIT for axis in matrix.axes)):
         raise EntrainError(f"{name}: its axes are called {' and '.join(repr(axis.name) for axis in matrix.axes)}; call them post and pre")
     matrix = matrix.transposed((1, 0)) if ends[0] == "pre" or ends[1] == "post" else matrix

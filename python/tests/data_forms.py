@@ -69,6 +69,26 @@ def labelled(random: Generator, values: np.ndarray, attrs: Any = None, **axes: A
     return xarray.DataArray(values.transpose(swapped), coords, [list(axes)[axis] for axis in swapped], attrs=attrs)
 
 
+def with_coordinates(array: Any, **more: Any) -> Any:
+    coords = {key: (each.dims, each.data) for key, each in array.coords.items()}
+    return xarray.DataArray(array.data, {**coords, **more}, array.dims, attrs=array.attrs)
+
+
+def without_index(array: Any) -> Any:
+    """The same array of xarray, with the labels of axes such as ``post_id`` and ``time`` in coordinates that are no index."""
+    dims = {each: "frame" if each == "time" else each.removesuffix("_id") for each in array.dims}
+    coords = {key: (dims[each.dims[0]], each.data, each.attrs) for key, each in array.coords.items()}
+    if "time" in coords:
+        coords["frame"] = ("frame", np.argsort(np.argsort(coords["time"][1])), {})
+    return xarray.DataArray(array.data, coords, list(dims.values()), attrs=array.attrs)
+
+
+def overstated(array: Any) -> List[Any]:
+    """The same array of xarray with one more coordinate: along each of its axes, along all of them, and along none."""
+    along = [((dim,), np.ones(size)) for dim, size in zip(array.dims, array.data.shape)]
+    return [with_coordinates(array, delay=each) for each in (*along, (array.dims, np.ones(array.data.shape)), ((), 5.0))]
+
+
 def unlabelled(values: np.ndarray) -> List[Any]:
     """The types that state nothing more than an array."""
     stored = h5py.File(io.BytesIO(), "w").create_dataset("values", data=values)
@@ -233,6 +253,8 @@ def wiring(random: Generator) -> Groups:
             pd.DataFrame(weights, IDS + 1, IDS + 1), synapses.assign(weight=pd.Timedelta(1, "ms"))])
     plain, with_mask = masked(random, weights)
     yield Group(np.nan_to_num(plain), [with_mask])
+    crossed = xarray.DataArray(weights, {"unit_id": ("post", IDS[::-1])}, ("pre", "post"))
+    yield Group(weights, [], [crossed])
     yield Group(weights != 0, [sparse.astype(bool), mixed(random, matrices[1] != 0)])
     yield Group(by_ids.assign(delay_ms=1.5), [by_ids.assign(delay=pd.Timedelta(1500, "us"))])
     synapses["delay"] = 1.5
@@ -325,6 +347,10 @@ def session_with_trials(random: Generator) -> Groups:
     counts, numbers = random.poisson(2, (TRIALS, 50, N)), shuffled(random, TRIALS) + 1
     others = {"source_bin": STEP_S, "trials": {"trial": numbers, "start_time": STARTS, "stop_time": STARTS + 1}}
     yield Group(counts, [labelled(random, counts, trial=numbers, time=None, unit=None)], [counts.transpose(0, 2, 1)], others)
+    named = labelled(random, counts, trial_id=numbers, time=None, unit=None)
+    starts = STARTS[[numbers.tolist().index(each) for each in named.coords["trial_id"].data]]
+    yield Group(counts, [with_coordinates(named, start_time=("trial_id", starts))], [
+        with_coordinates(named, start_time=("trial_id", starts[::-1])), with_coordinates(named, level=("trial_id", starts))], others)
 
 
 def units(random: Generator) -> Groups:
@@ -401,6 +427,14 @@ def signals_of_a_recording(random: Generator) -> Groups:
         ("intervals", limits, pynapple.IntervalSet(STARTS, STARTS + 1), _intervals(STARTS, STARTS + 1)),
     ):
         yield Group({"x": plain}, [{"x": each} for each in same], plain_others={"signal_kind": {"x": kind}})
+    bins, numbers = random.random((TRIALS, ROWS)), shuffled(random, TRIALS) + 1
+    others = {"trials": {**limits, "trial_id": numbers}}
+    joined = labelled(random, bins, trial_id=numbers, bin=None)
+    unknown = labelled(random, bins, trial_id=list("abcd"), bin=None)
+    yield Group({"x": bins}, [{"x": joined}, {"x": without_index(joined)}], [{"x": unknown}], others)
+    yield Group({"x": bins[:, 0]}, [{"x": pd.Series(bins[:, 0], pd.Index(numbers, name="trial")).sort_index()}], others=others)
+    described = xarray.Dataset({"x": xarray.DataArray(values, {"time": times_s, "side": ("time", values)}, ["time"])})
+    yield Group({"x": table}, [], [{"x": described}])
     tagged: Dict[str, Any] = {**limits, "tags": ["light"] * TRIALS}
     yield Group({"x": tagged}, [{"x": {**tagged, "tags": [["light"]] * TRIALS}}], [{"x": {**tagged, "levels": [[1, 2]] * TRIALS}}])
     yield Group({"x": table}, [{"x": series(continuity="step")}], others={"signal_kind": {"x": "smooth"}})

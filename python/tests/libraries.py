@@ -24,8 +24,9 @@ class DataArray:
         self.data, self.name, self.attrs = np.asarray(data), name, attrs or {}
         self.dims = tuple(dims) or tuple(f"dim_{axis}" for axis in range(self.data.ndim))
         given = {key: each if isinstance(each, tuple) else (key, each) for key, each in (coords or {}).items()}
+        given = {key: (each[0] if isinstance(each[0], tuple) else each[:1], *each[1:]) for key, each in given.items()}
         self.coords: Dict[str, Any] = {
-            key: DataArray(each[1], dims=each[:1], attrs=each[2] if len(each) > 2 else None) for key, each in given.items()}
+            key: DataArray(each[1], dims=each[0], attrs=each[2] if len(each) > 2 else None) for key, each in given.items()}
 
 
 class Dataset:

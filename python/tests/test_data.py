@@ -21,7 +21,8 @@ from unittest import mock
 
 import h5py
 import numpy as np
-from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, Convertible, Unknown
+from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, Convertible, Unknown, overstated, without_index
+from libraries import xarray
 
 import entrain_client as entrain
 from entrain_client import alignment, command, transfer
@@ -258,6 +259,28 @@ class FormsTest(unittest.TestCase):
                 for index, form in enumerate(group.refused):
                     with self.subTest(call=call, argument=parameter.name, group=number, refused=index):
                         self.assertRaises((entrain.EntrainError, TypeError), self.handed, call, parameter, form, group.others)
+
+    def test_should_use_or_refuse_each_coordinate(self) -> None:
+        for call, parameter in data_arguments():
+            if not {*REFUSED, *WITHOUT_IDS}.isdisjoint(names_of(call, parameter.name)):
+                continue
+            for number, group in enumerate(forms_of(call, parameter.name)[0](np.random.default_rng(SEED))):
+                for index, form in enumerate(group.same):
+                    array = form.get("x") if parameter.name == "signals" else form
+                    if not isinstance(array, xarray.DataArray) or any(each.dims != (key,) for key, each in array.coords.items()):
+                        continue
+
+                    def handed(other: Any) -> Any:
+                        return self.handed(call, parameter, other if array is form else {"x": other}, group.others)
+
+                    with self.subTest(call=call, argument=parameter.name, group=number, same=index):
+                        expected = handed(array)
+                        np.testing.assert_equal(handed(without_index(array)), expected)
+                        for other in overstated(array):
+                            try:
+                                self.assertRegex(str(handed(other)), "(units|trials)/delay")
+                            except entrain.EntrainError as error:
+                                self.assertIn("drop_vars('delay')", str(error))
 
     def test_should_refuse_other_types_by_name(self) -> None:
         for call, parameter in data_arguments():
