@@ -25,6 +25,10 @@ _UNITS = {
     **dict.fromkeys(("rad", "radian", "radians"), "radians"), **dict.fromkeys(("deg", "degree", "degrees", "°"), "degrees"),
 }
 _CONTINUITY = {"continuous": "smooth", "step": "held", "instantaneous": "events"}
+_CODES = ("flag_meanings", "categories", "elements")
+_ATTRIBUTES = (
+    "axes", "units", "unit", "scale_factor", "add_offset", "conversion", "offset", "_FillValue", "missing_value", "continuity",
+    "MATLAB_class", "MATLAB_empty", "MATLAB_object_decode", *_CODES)
 
 # The base units of quantities, each with the unit and the factor in which it is written as a parameter.
 WRITTEN_UNITS = {
@@ -236,14 +240,65 @@ def _marked(meaning: str) -> Callable[[str, Any], Form]:
     return lambda name, given: replace(_column(name, np.asarray(given)), stated=Stated(meaning))
 
 
+def _attributes(given: Any) -> Dict[str, Any]:
+    """Those that the command honours in a file. HDF5 may have bytes for a text, and an array for a single value."""
+    found = {key: np.asarray(given.attrs[key]).ravel().tolist() for key in _ATTRIBUTES if key in given.attrs}
+    found = {key: [each.decode() if isinstance(each, bytes) else each for each in cells] for key, cells in found.items() if cells}
+    return {key: cells[0] if len(cells) == 1 else ",".join(map(str, cells)) for key, cells in found.items()}
+
+
+def _unpacked(name: str, found: Array, known: Mapping[str, Any]) -> Array:
+    """The values that are meant by those that netCDF has packed, or that NWB has stored in another unit."""
+    for key in (each for each in _CODES if each in known):
+        raise EntrainError(f"{name}: has codes for texts, as its attribute {key} says; give its file, or an array of the texts")
+    number = {key: each for key, each in known.items() if isinstance(each, (int, float)) and found.values.dtype.kind in "iuf"}
+    missing = number.get("_FillValue", number.get("missing_value"))
+    if missing is not None and (found.values == missing).any():
+        found = replace(found, mask=np.asarray((found.values == missing) | (False if found.mask is None else found.mask)))
+    factor = number.get("scale_factor", number.get("conversion", 1))
+    offset = number.get("add_offset", number.get("offset", 0) if "conversion" in known else 0)
+    if (factor, offset) != (1, 0):
+        found = replace(found, values=np.asarray(found.values.astype(float) * factor + offset))
+    found = replace(found, stated=Stated(_CONTINUITY.get(known.get("continuity", ""), "")))
+    return _with_unit(found, known.get("units", known.get("unit")))
+
+
 def _dataset(name: str, given: Any) -> Form:
-    found, known = _ndarray(name, given[()]), given.attrs
+    found, known = _ndarray(name, given[()]), _attributes(given)
     if not isinstance(found, Array):
         return found
-    if (known.get("conversion", 1), known.get("offset", 0)) != (1, 0):
-        found = replace(found, values=found.values * known.get("conversion", 1) + known.get("offset", 0))
-    axes = tuple(Axis(each.label, _column(name, each[0]) if len(each) else None) for each in given.dims)
-    return _with_unit(replace(found, axes=axes), known.get("unit", known.get("units")))
+    if known.get("MATLAB_class") in ("char", "cell") or "MATLAB_object_decode" in known or known.get("MATLAB_empty"):
+        raise EntrainError(f"{name}: has the numbers in which MATLAB stores a text, an object or an empty array; give its file")
+    axes = tuple(_stored_axis(name, each) for each in given.dims)
+    if "axes" in known:
+        stated = [each.strip() for each in str(known["axes"]).split(",")]
+        if len(stated) != len(axes) or any(_contradict(axis.name, each) for axis, each in zip(axes, stated)):
+            raise EntrainError(
+                f"{name}: its attribute axes, {known['axes']!r}, must have a name for each axis, and agree with their labels; correct it, "
+                "or give dataset[()] with the documented order of axes")
+        axes = tuple(replace(axis, name=each or axis.name) for axis, each in zip(axes, stated))
+    is_reversed = "MATLAB_class" in known or given.file.filename.lower().endswith((".mat", ".jld", ".jld2"))
+    if is_reversed and sum(size > 1 for size in given.shape) > 1 and not any(axis.name for axis in axes):
+        raise EntrainError(
+            f"{name}: is from MATLAB or Julia, whose axes h5py shows in reverse order; give dataset[()].T for the order that they have "
+            f"there, or dataset[()] for the shape {given.shape}")
+    if known.get("MATLAB_class") == "logical":
+        found = replace(found, values=found.values.astype(bool))
+    return _unpacked(name, replace(found, axes=axes), known)
+
+
+def _contradict(first: str, second: str) -> bool:
+    return any(meaning(first) and meaning(second) and meaning(first) != meaning(second) for meaning in (role, end))
+
+
+def _stored_axis(name: str, dimension: Any) -> Axis:
+    """netCDF names an axis by its scale, which is only a placeholder if the axis has no labels."""
+    if not len(dimension):
+        return Axis(dimension.label)
+    scale = dimension[0]
+    is_placeholder = "This is a netCDF dimension but not" in str(scale.attrs.get("NAME"))
+    own = scale.name.rpartition("/")[2] if "_Netcdf4Dimid" in scale.attrs else ""
+    return Axis(dimension.label or own, None if is_placeholder else _column(name, scale))
 
 
 def _sparse(name: str, given: Any) -> Form:
@@ -286,7 +341,7 @@ def _data_frame(name: str, given: Any) -> Table:
 
 
 def _variable(name: str, given: Any) -> Array:
-    return _with_unit(_column(name, given.data), given.attrs.get("units", given.attrs.get("unit")))
+    return _unpacked(name, _column(name, given.data), _attributes(given))
 
 
 def _dimension(name: str, given: Any, dimension: str, variable: object = None) -> Axis:

@@ -89,10 +89,22 @@ def overstated(array: Any) -> List[Any]:
     return [with_coordinates(array, delay=each) for each in (*along, (array.dims, np.ones(array.data.shape)), ((), 5.0))]
 
 
+def dataset(values: np.ndarray, **attributes: Any) -> h5py.Dataset:
+    stored = h5py.File(io.BytesIO(), "w").create_dataset("values", data=values)
+    stored.attrs.update(attributes)
+    return stored
+
+
+def packed(values: np.ndarray) -> List[Any]:
+    """The same values, as attributes describe them. Those that are masked get a fill value."""
+    stored = np.ma.filled(4 * np.ma.array(values, float), -9999)
+    described = [{"scale_factor": [0.25], "add_offset": 0, "_FillValue": -9999}, {"conversion": 0.25, "missing_value": -9999}]
+    return [*(dataset(stored, **each) for each in described), xarray.DataArray(stored, attrs=described[0])]
+
+
 def unlabelled(values: np.ndarray) -> List[Any]:
     """The types that state nothing more than an array."""
-    stored = h5py.File(io.BytesIO(), "w").create_dataset("values", data=values)
-    forms = [values.tolist(), list(values), np.asfortranarray(values), np.ma.array(values), xarray.DataArray(values), stored]
+    forms = [values.tolist(), list(values), np.asfortranarray(values), np.ma.array(values), xarray.DataArray(values), dataset(values)]
     return forms + [each(values) for each in {1: [pd.Series, pd.Index, pd.array], 2: [pd.DataFrame]}.get(values.ndim, [])]
 
 
@@ -162,7 +174,7 @@ def _over_time(random: Generator, labels: Any) -> Groups:
         [*unlabelled(values[0]), scipy.sparse.csr_matrix(values[0]), mixed(random, table), mixed(random, table.rename_axis("bin").T)],
         [table.iloc[[0, 1, 3]], table.assign(time=times_s), table.set_index(100 * times_s[::-1] ** 2)])
     plain, with_mask = masked(random, values[0])
-    yield Group(plain, [with_mask, list(with_mask), pd.DataFrame(plain).astype("Float64")])
+    yield Group(plain, [with_mask, *packed(with_mask), list(with_mask), pd.DataFrame(plain).astype("Float64")])
 
 
 def _with_times(random: Generator, values: np.ndarray, labels: Any) -> List[Any]:
@@ -252,9 +264,13 @@ def wiring(random: Generator) -> Groups:
             weights * brian2.second, labelled(random, weights, here=None, there=None), matrices[0].rename_axis(index="pre", columns="from"),
             pd.DataFrame(weights, IDS + 1, IDS + 1), synapses.assign(weight=pd.Timedelta(1, "ms"))])
     plain, with_mask = masked(random, weights)
-    yield Group(np.nan_to_num(plain), [with_mask])
+    yield Group(np.nan_to_num(plain), [with_mask, *packed(with_mask)])
     crossed = xarray.DataArray(weights, {"unit_id": ("post", IDS[::-1])}, ("pre", "post"))
-    yield Group(weights, [], [crossed])
+    stored = [dataset(weights.T, axes=each) for each in ("pre,post", np.bytes_("pre, post"), ["pre", "post"])]
+    contradicted = dataset(weights, axes="pre,post")
+    contradicted.dims[0].label = "post"
+    yield Group(weights, [*stored, dataset(weights, offset=2)], [
+        crossed, contradicted, *(dataset(weights, **{key: "pre"}) for key in ("axes", "MATLAB_class", "flag_meanings"))])
     yield Group(weights != 0, [sparse.astype(bool), mixed(random, matrices[1] != 0)])
     yield Group(by_ids.assign(delay_ms=1.5), [by_ids.assign(delay=pd.Timedelta(1500, "us"))])
     synapses["delay"] = 1.5
@@ -329,7 +345,7 @@ def session(random: Generator) -> Groups:
 def _binned_session(random: Generator) -> Groups:
     counts, others = random.poisson(2, (TRIALS, 50, N)), {"source_bin": STEP_S}
     named = labelled(random, counts, trial=None, time=None, unit=None)
-    yield Group(counts, [*unlabelled(counts)[2:], counts.tolist(), named], others=others)
+    yield Group(counts, [*unlabelled(counts)[2:], counts.tolist(), named, dataset(counts.T, axes="unit,time,trial")], others=others)
     plain, with_mask = masked(random, counts)
     yield Group(plain, [with_mask], others=others, plain_others={"values": "counts"})
     yield Group(list(plain), [list(with_mask)], [[pd.DataFrame(each, columns=IDS) for each in counts]], others, {"values": "counts"})
@@ -402,8 +418,8 @@ def _signals(random: Generator) -> Groups:
     yield Group({"time": times_s, "x": plain}, [{"time": times_s, "x": with_mask}, pd.Series(plain, times_s).astype("Float64")])
     yield Group((plain, 0.125), [(with_mask, each) for each in durations(0.125)], [(pd.Series(plain).dropna(), 0.125)])
     yield Group((values, 0.125), [(each, 0.125) for each in (*unlabelled(values), labelled(random, values, time=None, channel=None))])
-    yield Group(times_s, unlabelled(times_s))
-    yield Group({"time": times_s}, [*durations(times_s), pd.Series(times_s, range(5, 45), name="time")])
+    yield Group(times_s, [*unlabelled(times_s), dataset(times_s - 5, add_offset=5), dataset(times_s - 5, conversion=1, offset=5)])
+    yield Group({"time": times_s}, [*durations(times_s), dataset(1000 * times_s, units=np.bytes_("ms")), pd.Series(times_s, range(5, 45), name="time")])
     bins = random.random((TRIALS, ROWS, 2))
     yield Group(bins, [*unlabelled(bins), labelled(random, bins, trial=None, bin=np.arange(ROWS), channel=None)])
 
