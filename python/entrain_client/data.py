@@ -413,9 +413,14 @@ def _time_frame(name: str, given: Any) -> Array:
     return replace(found, axes=(found.axes[0], Axis("", vector(name, given.columns), _metadata(name, given))))
 
 
+def _member(name: str, given: Any) -> Array:
+    """The values of a member of a group are the sizes of its events."""
+    sizes = {} if _type_name(type(given)) == "pynapple.Ts" else {"size": _column(name, given.d)}
+    return replace(_seconds(given.t), axes=(Axis(coordinates=sizes),))
+
+
 def _group(name: str, given: Any) -> Table:
-    """The members of a group are times, even if they also have values."""
-    members = {key: _seconds(each.t) for key, each in given.items()}
+    members = {key: _member(name, each) for key, each in given.items()}
     return Table(members, header=Axis("unit_id", vector(name, members), _metadata(name, given)), stated=_support(given, "events"))
 
 
@@ -435,8 +440,16 @@ def _nwb_series(name: str, given: Any) -> Array:
     if getattr(given, "channel_conversion", None) is not None:
         found = replace(found, values=(found.values - given.offset) * given.channel_conversion[:] + given.offset)
     times_s = given.starting_time + np.arange(len(found)) / given.rate if given.timestamps is None else given.timestamps[:]
-    stated = Stated(_CONTINUITY.get(given.continuity, ""), origin=given.get_ancestor("NWBFile"))
+    kind = _CONTINUITY.get(given.continuity) or ("events" if _are_events(given, found) else "")
+    stated = Stated(kind, origin=given.get_ancestor("NWBFile"))
     return _with_unit(replace(found, axes=(Axis("time", _seconds(times_s)), *found.axes[1:]), stated=stated), given.unit)
+
+
+def _are_events(given: Any, values: Array) -> bool:
+    """People keep other series among ``BehavioralEvents``, too. As for the command, events are rare, and have sizes above 0."""
+    if given.get_ancestor("BehavioralEvents") is None or given.timestamps is None or values.values.dtype.kind not in "biuf":
+        return False
+    return bool((values.values > 0).all() and (len(values) < 2 or np.median(np.diff(np.sort(given.timestamps[:]))) > 0.1))
 
 
 def _nwb_interval_series(name: str, given: Any) -> Array:

@@ -197,7 +197,8 @@ class Experiment:
         sampling = arguments.sampling(options, self._ready())
         given: Mapping[str, object] = {"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling}
         with folder_for_arguments() as folder, command.holding():
-            command.run("test", self.directory, *command.options({**given, "signals": saved_signals(given.get("signals"), Path(folder))}))
+            signals = saved_signals(given.get("signals"), Path(folder), self.directory)
+            command.run("test", self.directory, *command.options({**given, "signals": signals}))
             return TestResults(Path(options.get("save_in") or self.directory, "test.h5"), alignment.of(self.directory))
 
     def simulate(
@@ -283,7 +284,7 @@ class Experiment:
         directory = self._ready()
         with folder_for_arguments() as folder, command.holding():
             trials = Path(options.get("save_in") or Path(folder, "trials"))
-            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder)), "save_in": trials}
+            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder), self.directory), "save_in": trials}
             command.run("test", directory, *command.options(given))
             yield trials
 

@@ -61,7 +61,7 @@ def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
             options["drive_pattern"] = file = Path(folder, f"{name}.npy")
             np.save(file, pattern.astype(float, order="C"))
-        options["signals"] = signals.saved(options.get("signals"), Path(folder))
+        options["signals"] = signals.saved(options.get("signals"), Path(folder), network)
         if table is not None:
             options["perturbations"] = saved_tables.periods_file("perturbations", table, Path(folder))
         yield options

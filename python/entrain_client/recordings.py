@@ -445,11 +445,14 @@ def convert(
         times = {"bin": bin, "source_bin": source_bin, "clock_offset": clock_offset, "smooth": smooth}
         given: Dict[str, object] = {name: arguments.time(each, name) for name, each in times.items()}
         reading = {**passed, "source_bin": given["source_bin"]}
+        table = trials_in_memory(trials)
+        trials = table or trials  # its columns may be iterators, which can be read only once
+        context = Context(offset_s, table, passed.get("event_time_unit") or passed.get("time_unit"))
         given.update(
             passed, window=arguments.window(window), trials=None if trials is None else trials_file(trials, Path(folder), reading),
             sessions=None if sessions is None else pooling.table_file(sessions, Path(folder), reading),
             stimulations=None if stimulations is None else periods_file("stimulations", stimulations, Path(folder)),
-            **signal_options(signals, passed.get("signal_kind"), Path(folder), Context(offset_s, trials_in_memory(trials))))
+            **signal_options(signals, passed.get("signal_kind"), Path(folder), context))
         files = [session_file(session, Path(folder), given, units, trials)] if sessions is None else []
         with command.holding():
             (result,) = command.follow("convert", *files, target, *command.options(given, joined=True))

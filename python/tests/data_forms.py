@@ -419,9 +419,34 @@ def _signals(random: Generator) -> Groups:
     yield Group((plain, 0.125), [(with_mask, each) for each in durations(0.125)], [(pd.Series(plain).dropna(), 0.125)])
     yield Group((values, 0.125), [(each, 0.125) for each in (*unlabelled(values), labelled(random, values, time=None, channel=None))])
     yield Group(times_s, [*unlabelled(times_s), dataset(times_s - 5, add_offset=5), dataset(times_s - 5, conversion=1, offset=5)])
-    yield Group({"time": times_s}, [*durations(times_s), dataset(1000 * times_s, units=np.bytes_("ms")), pd.Series(times_s, range(5, 45), name="time")])
+    stored = dataset(1000 * times_s, units=np.bytes_("ms"))
+    yield Group({"time": times_s}, [*durations(times_s), stored, pd.Series(times_s, range(5, 45), name="time")])
     bins = random.random((TRIALS, ROWS, 2))
     yield Group(bins, [*unlabelled(bins), labelled(random, bins, trial=None, bin=np.arange(ROWS), channel=None)])
+
+
+def _lists_of_times(random: Generator) -> Groups:
+    licks = [start + np.sort(random.integers(1, 999, count)) / 1000 for start, count in zip(STARTS, (2, 0, 3, 1))]
+    table = pd.DataFrame({
+        "start_time": STARTS, "x": licks, "x_ms": [1000 * each for each in licks], "gaps": [licks[0], None, *map(list, licks[2:])],
+        "anew": [each % 1 for each in licks[:1] * TRIALS], "tags": [["a"]] * TRIALS})
+    forms = ["x", "x=gaps", ["x=x_ms"], {"x": "x"}, {"x": table.x}]
+    for each in (table, mixed(random, table)):
+        yield Group({"x": {"time": np.concatenate(licks)}}, forms, ["anew", "tags"], {"trials": each})
+
+
+def new_signals(random: Generator) -> Groups:
+    """The network has learned ``heading`` in degrees, and ``phase`` in radians."""
+    yield from signals(random)
+    times_s, turns = np.arange(8) / 8, random.random(8)
+    for name, turn in (("heading", 360), ("phase", 2 * np.pi)):
+        forms = []
+        for unit, values in (("degrees", 360 * turns), ("radians", 2 * np.pi * turns)):
+            forms += [
+                pynwb.TimeSeries(name="x", data=values, timestamps=times_s, unit=unit, continuity="step"),
+                labelled(random, values, {"units": unit}, time=times_s), {"time": times_s, "x": dataset(values, units=unit)}]
+        events = pynwb.TimeSeries(name="x", data=turns, timestamps=times_s, unit="n/a", continuity="instantaneous")
+        yield Group({name: {"time": times_s, "x": turn * turns}}, [{name: each} for each in forms], [{name: events}])
 
 
 def signals_of_a_recording(random: Generator) -> Groups:
@@ -434,7 +459,18 @@ def signals_of_a_recording(random: Generator) -> Groups:
         return pynwb.TimeSeries(**{"name": "x", "data": values, "timestamps": times_s, "unit": "n/a", **stated})
 
     members = pynapple.TsGroup({3: pynapple.Ts(times_s[:2]), 4: pynapple.Ts(times_s[2:])}, time_support=pynapple.IntervalSet(0, 9))
+    sized = {3: pynapple.Tsd(times_s[:2], values[:2]), 4: pynapple.Ts(times_s[2:])}
+    sizes = {"time": times_s, "kind": ["member 3"] * 2 + ["member 4"] * 6, "size": [*values[:2], *[1] * 6]}
+    rewards, frequent = series(), series(timestamps=times_s / 10)
+    for each in (rewards, frequent):
+        pynwb.behavior.BehavioralEvents(time_series=each)
+    yield Group({"x": {**table, "time": times_s / 10}}, [{"x": frequent}])
+    texts = list("abcabcab")
+    yield Group({"x": {"time": times_s, "kind": texts}}, [
+        {"x": pynwb.misc.AnnotationSeries(name="x", data=texts, timestamps=times_s)}, {"x": pd.Series(texts, times_s)}])
+    yield from _lists_of_times(random)
     for kind, plain, *same in (
+        ("events", table, rewards), ("events", sizes, pynapple.TsGroup(sized, time_support=pynapple.IntervalSet(0, 9))),
         ("held", table, series(continuity="step")), ("events", table, series(continuity="instantaneous")),
         ("radians", table, series(unit="radians", continuity="continuous"), labelled(random, values, {"units": "rad"}, time=times_s)),
         ("degrees", table, series(unit="degrees")), ("events", {"time": times_s}, pynapple.Ts(times_s)),
@@ -481,6 +517,6 @@ ARGUMENTS: Dict[str, Forms] = {
     **dict.fromkeys(("scan.shift", "scan.strength"), lambda random: iter([_amounts(random, "cue")])),
     "scan.drive": lambda random: iter([_amounts(random, "10%")]),
     "inspect.session": session, "convert.session": session_with_trials, "convert.trials": trials, "units": units, "sessions": sessions,
-    "signals": signals, "convert.signals": signals_of_a_recording,
+    "signals": new_signals, "convert.signals": signals_of_a_recording,
     "submit_sweep.values": lambda random: iter([Group({"tau": ["20 ms", "30 ms"]}, [{"tau": each} for each in durations([0.02, 0.03])])]),
 }

@@ -78,8 +78,18 @@ class NWBFile(SimpleNamespace):
 class TimeSeries(SimpleNamespace):
     conversion, offset, starting_time, timestamps, continuity, unit = 1, 0, 0, None, None, "n/a"
 
-    def get_ancestor(self, kind: str) -> None:
+    def get_ancestor(self, kind: str) -> Any:
         """It belongs to no file."""
+        return vars(self).get(kind)
+
+
+class BehavioralEvents:
+    def __init__(self, time_series: TimeSeries) -> None:
+        time_series.BehavioralEvents = self
+
+
+class AnnotationSeries(TimeSeries):
+    """Its values are texts."""
 
 
 class IntervalSeries(TimeSeries):
@@ -96,6 +106,6 @@ class TimeIntervals(TimeSeries):
 
 xarray = _library("xarray", DataArray, Dataset)
 pynapple = _library("pynapple", IntervalSet, Ts, Tsd, TsdFrame, TsGroup)
-pynwb = _library("pynwb", NWBFile, TimeSeries, IntervalSeries, TimeIntervals)
+pynwb = _library("pynwb", NWBFile, TimeSeries, IntervalSeries, TimeIntervals, BehavioralEvents, AnnotationSeries)
 if isinstance(pynwb, SimpleNamespace):
-    pynwb.misc = pynwb.epoch = pynwb
+    pynwb.misc = pynwb.epoch = pynwb.behavior = pynwb

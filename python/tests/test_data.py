@@ -227,6 +227,8 @@ class FormsTest(unittest.TestCase):
         Path("network/neurons.csv").write_text("neuron,id\n" + "".join(f"{row + 1},{each}\n" for row, each in enumerate(IDS)))
         with h5py.File("network/wpIndexIn.h5", "w") as file:
             file["wpIndexIn/offsets"] = np.zeros(N + 1)
+        with h5py.File("network/signals.h5", "w") as file:
+            file["code"] = json.dumps({"layout": {"readings": {"heading": {"kind": "DEGREES"}, "phase": {"kind": "RADIANS"}}}})
         with h5py.File("recording.h5", "w") as file:
             file.attrs["targets"] = 1
             file.update({"tasks": ["all"], "rates": np.ones((1, ROWS, N)), "neurons/id": list(map(str, IDS))})
@@ -266,7 +268,7 @@ class FormsTest(unittest.TestCase):
                 continue
             for number, group in enumerate(forms_of(call, parameter.name)[0](np.random.default_rng(SEED))):
                 for index, form in enumerate(group.same):
-                    array = form.get("x") if parameter.name == "signals" else form
+                    array = form.get("x") if parameter.name == "signals" and isinstance(form, dict) else form
                     if not isinstance(array, xarray.DataArray) or any(each.dims != (key,) for key, each in array.coords.items()):
                         continue
 
