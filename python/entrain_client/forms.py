@@ -92,8 +92,9 @@ class Axis:
     def require_used(self, argument: str, used: Container[str] = ()) -> None:
         """Refuses a binding coordinate that is not among those that the caller uses."""
         for name in (each for each in self.binding if each not in used):
+            method = "swap_dims" if role(name) == TIME else "set_index"
             raise EntrainError(
-                f"{argument}: cannot use its coordinate {name}; give its set_index({self.dimension}={name!r}) if these are the labels of "
+                f"{argument}: cannot use its coordinate {name}; give its {method}({self.dimension}={name!r}) if these are the labels of "
                 f"the axis, or else its drop_vars({name!r})")
 
     def taken(self, order: Any) -> "Axis":

@@ -186,6 +186,7 @@ def _describe_units(axis: Axis, names_units: bool, units: Optional[Table], targe
     """Saves the labels of the units, their metadata, and the table of the user. The command computes the rate in the windows."""
     keys = axis.keys
     columns: Dict[Any, Array] = {name: column for name, column in axis.coordinates.items() if name not in ("id", "rate")}
+    axis.require_used("session", columns)
     if keys:
         columns = {**({"name": data.vector("session", keys)} if _are_names(keys) else {}), **columns}
     if units is not None:

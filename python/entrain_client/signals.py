@@ -107,7 +107,8 @@ def _as_learned(name: str, found: Form, learned: str) -> Form:
 def _in_unit(name: str, array: Array, unit: str) -> Array:
     if {array.unit, unit} != set(_ANGLES):
         return array
-    return replace(array, values=(np.deg2rad if unit == "radians" else np.rad2deg)(array.numbers(name).astype(float)), unit=unit)
+    angles = array.numbers(name).astype(float)
+    return replace(array, values=np.deg2rad(angles) if unit == "radians" else np.rad2deg(angles), unit=unit)
 
 
 def _source(label: str, signal: Any, stem: Path, context: Context) -> Tuple[str, str]:

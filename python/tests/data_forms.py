@@ -98,7 +98,8 @@ def dataset(values: np.ndarray, **attributes: Any) -> h5py.Dataset:
 def packed(values: np.ndarray) -> List[Any]:
     """The same values, as attributes describe them. Those that are masked get a fill value."""
     stored = np.ma.filled(4 * np.ma.array(values, float), -9999)
-    described = [{"scale_factor": [0.25], "add_offset": 0, "_FillValue": -9999}, {"conversion": 0.25, "missing_value": -9999}]
+    described: List[Dict[str, Any]] = [
+        {"scale_factor": [0.25], "add_offset": 0, "_FillValue": -9999}, {"conversion": 0.25, "missing_value": -9999}]
     return [*(dataset(stored, **each) for each in described), xarray.DataArray(stored, attrs=described[0])]
 
 
@@ -480,7 +481,7 @@ def signals_of_a_recording(random: Generator) -> Groups:
     ):
         yield Group({"x": plain}, [{"x": each} for each in same], plain_others={"signal_kind": {"x": kind}})
     bins, numbers = random.random((TRIALS, ROWS)), shuffled(random, TRIALS) + 1
-    others = {"trials": {**limits, "trial_id": numbers}}
+    others: Dict[str, Any] = {"trials": {**limits, "trial_id": numbers}}
     joined = labelled(random, bins, trial_id=numbers, bin=None)
     unknown = labelled(random, bins, trial_id=list("abcd"), bin=None)
     yield Group({"x": bins}, [{"x": joined}, {"x": without_index(joined)}], [{"x": unknown}], others)
