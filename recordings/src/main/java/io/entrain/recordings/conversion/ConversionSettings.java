@@ -65,9 +65,9 @@ public record ConversionSettings(
     }
   }
 
-  /** Whether a filter expression has the name of a column. */
+  /** Whether a filter expression has the name of a column, outside of the texts in quotation marks. */
   static boolean mentions(Optional<String> filter, String column) {
-    return Stream.of(filter.orElse("").split("[^\\p{L}\\p{Nd}_]+")).anyMatch(column::equalsIgnoreCase);
+    return Stream.of(filter.orElse("").split("'[^']*'|\"[^\"]*\"|[^\\p{L}\\p{Nd}_]")).anyMatch(column::equalsIgnoreCase);
   }
 
   /** A time window, s from the event. */
