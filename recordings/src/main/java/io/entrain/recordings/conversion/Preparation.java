@@ -39,7 +39,7 @@ final class Preparation {
     Preparation preparation = new Preparation(settings, notes);
     return switch (preparation.withUsableEvent(recording)) {
       case SpikeRecording spikes -> preparation.binnedIfRounded(preparation.withinTrials(spikes));
-      case BinnedRecording binned -> preparation.anchored(binned);
+      case BinnedRecording binned -> preparation.withinTrials(preparation.anchored(binned));
     };
   }
 
@@ -90,6 +90,13 @@ final class Preparation {
         "only-in-trials: no unit fires between the trials, so this time counts as not observed, and each bin is the mean of the trials "
             + "that cover it. If the silence is real: --keep-silence");
     return narrow.get();
+  }
+
+  private BinnedRecording withinTrials(BinnedRecording binned) {
+    Optional<BinnedRecording> narrow = settings.silence() == Silence.KEEP ? Optional.empty() : binned.withoutPadding();
+    narrow.ifPresent(
+        _ -> note("all bins after the stop_time are 0, so they count as not observed. If the silence is real: --keep-silence"));
+    return narrow.orElse(binned).withoutStatedEnds();
   }
 
   /** Whether a window with a margin, s, has time that only the second recording calls observed. */

@@ -3,6 +3,8 @@ package io.entrain.recordings.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Activity that was already counted in bins: of each trial, or of the whole session.
@@ -17,6 +19,12 @@ public record BinnedRecording(
     implements Recording {
   /** How much of a bin may be outside of the data because of rounding. */
   private static final double ROUNDING = 1e-6;
+
+  /** The share of a bin by which the stated end of a trial may miss its edge. */
+  private static final double STATED_ROUNDING = 0.05;
+
+  /** Column that keeps the stated ends of trials whose bins may be filled up with zeros, until their time axis is settled. */
+  private static final String STATED_STOP = "stated_stop_time";
 
   /**
    * The least value that counts as 0: filters leave rounding errors, which are small compared with the largest value.
@@ -57,12 +65,62 @@ public record BinnedRecording(
     double[] starts = Arrays.stream(known).anyMatch(Double::isNaN) ? zeroS : known;
     double unit = ordered.secondsPerUnit();
     AttributeTable table = ordered.table().with(Trials.START, Arrays.stream(starts).map(time -> time / unit).toArray());
-    return new BinnedRecording(units, new Trials(table, unit), starts, segments, binWidthS, bins, counts).withZero(Trials.START);
+    BinnedRecording ended = new BinnedRecording(units, new Trials(table, unit), starts, segments, binWidthS, bins, counts).ended(starts);
+    double[] statedS = ordered.event(Trials.STOP);
+    double[] endsS = ended.trials.event(Trials.STOP);
+    boolean mayBePadded = IntStream.range(0, starts.length).anyMatch(
+        part -> Math.abs(statedS[part] - endsS[part]) > STATED_ROUNDING * binWidthS && isSilent(part, Math.max(0, binsWithData(part) - 1)));
+    return mayBePadded ? ended.described(ended.trials.table().with(STATED_STOP, table.numbers(Trials.STOP))) : ended;
+  }
+
+  private BinnedRecording described(AttributeTable table) {
+    return new BinnedRecording(units, trials.withTable(table), zeroS, segments, binWidthS, bins, counts);
+  }
+
+  /**
+   * The same activity without the zeros that fill trials up after their stated ends; empty if there are none. If any trial has activity
+   * after its end, the bins were recorded there, and the zeros of the others are data. The bin in which a trial ends may have any value.
+   */
+  public Optional<BinnedRecording> withoutPadding() {
+    double[] statedS = trials.event(STATED_STOP);
+    if (hasOneClock() || !trials.table().has(STATED_STOP)) {
+      return Optional.empty();
+    }
+    int[] whole = IntStream.range(0, zeroS.length).map(part -> binsBefore(statedS[part] - zeroS[part])).toArray();
+    if (!IntStream.range(0, whole.length).allMatch(part -> isSilent(part, whole[part] + 1))
+        || IntStream.range(0, whole.length).noneMatch(part -> whole[part] + 1 < binsWithData(part))) {
+      return Optional.empty();
+    }
+    float[] known = counts.clone();
+    for (int part = 0; part < whole.length; part++) {
+      Arrays.fill(known, (part * bins + whole[part]) * units.rows(), (part + 1) * bins * units.rows(), Float.NaN);
+    }
+    return Optional.of(new BinnedRecording(units, trials, zeroS, segments, binWidthS, bins, known).ended(zeroS));
+  }
+
+  /** The same activity, whose trials have no other ends than those of their bins. */
+  public BinnedRecording withoutStatedEnds() {
+    return trials.table().has(STATED_STOP) ? described(trials.table().without(STATED_STOP)) : this;
+  }
+
+  /** Number of bins that are over at a time on the time axis, s; all if it is NaN. */
+  private int binsBefore(double timeS) {
+    return IntStream.range(0, bins).filter(bin -> segments.timeS(bin, binWidthS) + (1 - STATED_ROUNDING) * binWidthS > timeS).findFirst()
+        .orElse(bins);
+  }
+
+  /** Whether all units have 0 or NaN from a bin on. */
+  private boolean isSilent(int part, int fromBin) {
+    return IntStream.range((part * bins + fromBin) * units.rows(), (part + 1) * bins * units.rows())
+        .noneMatch(at -> Math.abs(counts[at]) > 0);
   }
 
   /** The same activity of separate trials, whose time axis shows 0 at an event. The trials end with their last bin. */
   public BinnedRecording withZero(String event) {
-    double[] zeros = trials.event(event);
+    return ended(trials.event(event));
+  }
+
+  private BinnedRecording ended(double[] zeros) {
     double[] stops =
         Vectors.of(zeros.length, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
     Trials ended = new Trials(trials.table().with(Trials.STOP, stops), trials.secondsPerUnit());

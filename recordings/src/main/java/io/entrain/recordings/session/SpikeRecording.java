@@ -3,7 +3,6 @@ package io.entrain.recordings.session;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -20,6 +19,9 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
    * recording are much further apart, so spikes are counted as if all times were whole numbers of samples.
    */
   private static final double ROUNDING_S = 1e-9;
+
+  /** An end that makes a trial more than so many times as long as the spikes of the longest one is on another clock. */
+  private static final double MAX_STATED_LENGTH = 2;
 
   /** Spike times of units that were observed always. */
   public SpikeRecording(AttributeTable units, Trials trials, double[] times, int[] offsets) {
@@ -141,16 +143,25 @@ public record SpikeRecording(AttributeTable units, Trials trials, double[] times
     AttributeTable table = ordered.table();
     double unit = ordered.secondsPerUnit();
     if (!table.has(Trials.START)) {
-      for (String column : List.of(Trials.START, Trials.STOP)) {
-        double[] own = this.trials.table().numbers(column);
-        table = table.with(column, Arrays.stream(own).map(time -> time * this.trials.secondsPerUnit() / unit).toArray());
-      }
+      double factor = this.trials.secondsPerUnit();
+      double[] starts = Arrays.stream(this.trials.table().numbers(Trials.START)).map(time -> time * factor / unit).toArray();
+      double[] stops = Arrays.stream(this.trials.table().numbers(Trials.STOP)).map(time -> time * factor / unit).toArray();
+      double[] ends = table.has(Trials.STOP) ? stated(table.numbers(Trials.STOP), starts, stops) : stops;
+      table = table.with(Trials.START, starts).with(Trials.STOP, ends);
       return new SpikeRecording(units, new Trials(table, unit, this.trials.clockS()), times, offsets, observed);
     }
     double[] clocks = this.trials.event(Trials.START);
     double[] starts = table.numbers(Trials.START);
     Arrays.setAll(clocks, trial -> clocks[trial] - starts[trial] * unit);
     return new SpikeRecording(units, new Trials(table, unit, clocks), times, offsets, observed);
+  }
+
+  /** The stated ends of trials, if they are on the clock of the known beginnings and ends. The known ends stand in for all others. */
+  private static double[] stated(double[] ends, double[] starts, double[] known) {
+    double longest = IntStream.range(0, known.length).mapToDouble(trial -> known[trial] - starts[trial]).max().orElse(0);
+    boolean sameClock = IntStream.range(0, ends.length).filter(trial -> !Double.isNaN(ends[trial]))
+        .allMatch(trial -> ends[trial] > starts[trial] && ends[trial] - starts[trial] <= MAX_STATED_LENGTH * longest);
+    return Vectors.of(known.length, trial -> sameClock && !Double.isNaN(ends[trial]) ? ends[trial] : known[trial]);
   }
 
   /**

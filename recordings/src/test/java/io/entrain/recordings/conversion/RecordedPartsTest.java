@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +81,7 @@ class RecordedPartsTest {
     ConversionSettings settings = new ConversionSettings(
         Trials.START, Optional.of(new Window(0, toS)).filter(_ -> toS > 0), BIN_S, SmoothingKernel.NONE, Optional.empty(), Optional.empty(),
         List.of("side"), FoldRule.interleaved(1), List.of(), silence);
-    return Converter.convert(recording, settings, "{}", ProgressListener.NONE);
+    return Converter.convert(Preparation.of(recording, settings, _ -> {}), settings, "{}", ProgressListener.NONE);
   }
 
   /** The mean rate in the last 0.2 s of the window. */
@@ -105,6 +106,42 @@ class RecordedPartsTest {
       assertThat(lateHz(convert(recording, 0.9, Silence.DROP))).isCloseTo(20, withinPercentage(10));
       assertThat(lateHz(convert(recording, 0.9, Silence.KEEP))).isLessThan(15);
     }
+  }
+
+  private static double endS(int trial) {
+    return trial < 20 ? 1 : 0.413 + (trial - 20) * 0.025;
+  }
+
+  private static Recording withEnds(Recording recording, DoubleUnaryOperator stated) {
+    AttributeTable sides = AttributeTable.ofRows(TRIALS).withNumbers("side", trial -> trial % 2);
+    return recording.with(new Trials(sides.withNumbers(Trials.STOP, trial -> stated.applyAsDouble(endS(trial)))));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BY_TRIAL", "PADDED_BINS"})
+  void shouldUseStatedEndsWithoutBeginnings(Form form) {
+    Recording recording = withEnds(recording(form, 20, 1, (trial, timeS) -> timeS < endS(trial) ? 20 : 0), endS -> endS);
+    assertThat(convert(recording, 0, Silence.UNSTATED).result().timing().rows()).isEqualTo(20);
+    assertThat(lateHz(convert(recording, 0.9, Silence.DROP_GAPS))).isCloseTo(20, withinPercentage(10));
+    assertThat(lateHz(convert(recording, 0.9, Silence.KEEP))).isLessThan(15);
+  }
+
+  @Test
+  void shouldLeaveOutTheZerosAfterStatedEndsHoweverFewSpikesAreMissing() {
+    Recording recording = withEnds(recording(Form.PADDED_BINS, 3, 1, (trial, timeS) -> timeS < endS(trial) ? 1 : 0), endS -> endS);
+    assertThat(convert(recording, 1, Silence.UNSTATED).result().neurons().numbers("observed")).containsOnly(0.82);
+  }
+
+  @Test
+  void shouldKeepTheZerosAfterStatedEndsIfOtherTrialsFireThere() {
+    Recording recording = withEnds(recording(Form.PADDED_BINS, 3, 1, (_, _) -> 1), endS -> endS);
+    assertThat(convert(recording, 1, Silence.UNSTATED).result().neurons().has("observed")).isFalse();
+  }
+
+  @Test
+  void shouldNotTakeEndsOnAnotherClockForLengths() {
+    Recording recording = withEnds(recording(Form.BY_TRIAL, 20, 1, (_, _) -> 20), endS -> 100 + endS);
+    assertThat(convert(recording, 0, Silence.UNSTATED).result().timing().lengthS()).isBetween(0.95, 1.0);
   }
 
   @Test
