@@ -330,7 +330,12 @@ public final class Hdf5File implements AutoCloseable {
   }
 
   public String textAttribute(String node, String name) {
-    return strings("attribute " + name + " of " + node, attribute(node, name)).getFirst();
+    return textsAttribute(node, name).getFirst();
+  }
+
+  /** Reads an attribute with any number of texts. */
+  public List<String> textsAttribute(String node, String name) {
+    return strings("attribute " + name + " of " + node, attribute(node, name));
   }
 
   /** Reads an integer attribute. */

@@ -47,7 +47,7 @@ public record CurrentTable(String what, double[][][] values, List<String> names)
 
   /**
    * Reads a table with a row for each time, or the only array of a file, whose axes are (neurons), (time, neurons) or (conditions, time,
-   * neurons).
+   * neurons), unless the file names them otherwise.
    *
    * @throws DataFileException if it has another shape, is too large, or has a value that is no finite number
    */
@@ -98,17 +98,31 @@ public record CurrentTable(String what, double[][][] values, List<String> names)
       }
       requireSize(path, found, count);
       table.requirePlausible((long) count);
-      int rows = shape.length < 2 ? 1 : (int) shape[shape.length - 2];
-      int columns = (int) shape[shape.length - 1];
-      double[][][] values = new double[shape.length < 3 ? 1 : (int) shape[0]][rows][columns];
+      double[] stored = new double[(int) count];
+      table.read(0, stored, 0, stored.length);
+      TableAxes axes = TableAxes.of(path, table);
+      int conditionStep = step(shape, axes.condition());
+      int rowStep = step(shape, axes.time());
+      int columnStep = step(shape, axes.neuron());
+      double[][][] values = new double[size(shape, axes.condition())][size(shape, axes.time())][];
       for (int condition = 0; condition < values.length; condition++) {
-        for (int row = 0; row < rows; row++) {
-          table.read(((long) condition * rows + row) * columns, values[condition][row], 0, columns);
+        for (int row = 0; row < values[condition].length; row++) {
+          int first = condition * conditionStep + row * rowStep;
+          values[condition][row] = Vectors.of(size(shape, axes.neuron()), column -> stored[first + column * columnStep]);
           requireFinite(path, values[condition][row], row);
         }
       }
       return new CurrentTable(path + ": " + found, values);
     }
+  }
+
+  private static int size(long[] shape, int axis) {
+    return axis < 0 ? 1 : (int) shape[axis];
+  }
+
+  /** The distance between neighbours along an axis in the stored numbers. */
+  private static int step(long[] shape, int axis) {
+    return (int) Arrays.stream(shape, axis + 1, shape.length).reduce(1, (product, size) -> product * size);
   }
 
   private static void requireSize(Path path, String found, double values) {

@@ -79,7 +79,8 @@ public final class RecordedTableReader {
         if (files.size() > 1 && dataset.values().shape().length > 2) {
           throw dataset.refusal("", "must have 2 dimensions, because each file contains one condition");
         }
-        boolean timeFirst = isTimeFirst(dataset, timeAxis.or(() -> ConvertedRecording.targets(file.path()).map(_ -> TimeAxis.FIRST)));
+        boolean timeFirst =
+            isTimeFirst(dataset, dataset.timeAxis(timeAxis).or(() -> ConvertedRecording.targets(file.path()).map(_ -> TimeAxis.FIRST)));
         long found = timeFirst ? dataset.last() : dataset.first();
         if (found > Integer.MAX_VALUE / rows) {
           throw dataset.refusal(" has " + found + " columns", "too many for one table");

@@ -1,7 +1,9 @@
 package io.entrain.recordings;
 
 import io.entrain.files.DataFileException;
+import io.entrain.files.SafeText;
 import io.entrain.hdf5.Shapes;
+import io.entrain.recordings.TargetSource.TimeAxis;
 import io.entrain.recordings.session.format.StoredTables;
 import io.entrain.recordings.session.format.StoredTables.Table;
 import io.entrain.recordings.session.storage.AxisOrder;
@@ -60,6 +62,26 @@ record TableDataset(Path file, String what, Table values, long first, long last)
     StringJoiner list = new StringJoiner(", ").setEmptyValue("no datasets");
     names.forEach(name -> list.add(name + " (" + (file.shape(name).length == 0 ? "not numeric" : Shapes.describe(file.shape(name))) + ")"));
     return list.toString();
+  }
+
+  /**
+   * The time axis that the file names, or else the one that the user has chosen.
+   *
+   * @throws DataFileException if they differ, or if the last two axes are not those of time and neurons
+   */
+  Optional<TimeAxis> timeAxis(Optional<TimeAxis> chosen) {
+    TableAxes axes = TableAxes.of(file, values);
+    if (!axes.stated()) {
+      return chosen;
+    }
+    String found = " has the axes " + SafeText.printable(String.join(",", values.axes()));
+    TimeAxis named = axes.time() < axes.neuron() ? TimeAxis.FIRST : TimeAxis.LAST;
+    if (Math.min(axes.time(), axes.neuron()) != values.shape().length - 2) {
+      throw refusal(found, "must have time and neurons as its last two axes; save it as (conditions, time, neurons)");
+    } else if (chosen.isPresent() && chosen.get() != named) {
+      throw refusal(found + ", which contradicts --time-axis", "leave out this option");
+    }
+    return Optional.of(named);
   }
 
   DataFileException refusal(String found, String rule) {

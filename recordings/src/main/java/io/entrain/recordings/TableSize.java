@@ -19,8 +19,8 @@ public record TableSize(TimeAxis timeAxis, int rows, int columns) {
   private static final double CLEAR = 0.8;
 
   /**
-   * Finds the size in the first file. If the user did not choose the time axis, it is the one along which the values change less: activity
-   * is continuous in time, but different cells have different rates.
+   * Finds the size in the first file. If neither the file nor the user names the time axis, it is the one along which the values change
+   * less: activity is continuous in time, but different cells have different rates.
    *
    * @throws DataFileException if the last axis would be that of time, but it could as well be the other one, because the cells are sorted
    */
@@ -30,7 +30,8 @@ public record TableSize(TimeAxis timeAxis, int rows, int columns) {
       dataset.values().requirePlausible(dataset.first() * dataset.last());
       int first = Math.toIntExact(dataset.first());
       int last = Math.toIntExact(dataset.last());
-      TimeAxis axis = source.timeAxis().or(() -> continuousAxis(dataset.values(), first, last)).orElseThrow(dataset::openTimeAxis);
+      TimeAxis axis = dataset.timeAxis(source.timeAxis()).or(() -> continuousAxis(dataset.values(), first, last))
+          .orElseThrow(dataset::openTimeAxis);
       boolean timeFirst = axis == TimeAxis.FIRST;
       return new TableSize(axis, source.rows().map(Rows::count).orElse(timeFirst ? first : last), timeFirst ? last : first);
     }

@@ -52,6 +52,11 @@ public final class StoredTables implements AutoCloseable {
     /** Size of each dimension. */
     long[] shape();
 
+    /** The name of each dimension; none if the file does not name them. */
+    default List<String> axes() {
+      return List.of();
+    }
+
     /** Refuses a number of elements that the file cannot contain, before memory is allocated for them. */
     void requirePlausible(long count);
 
@@ -149,6 +154,12 @@ public final class StoredTables implements AutoCloseable {
         @Override
         public long[] shape() {
           return dataset.shape();
+        }
+
+        @Override
+        public List<String> axes() {
+          List<String> named = arrays.has(path) ? arrays.dimensions(path) : List.of();
+          return arrays.columnMajor() ? named.reversed() : named;
         }
 
         @Override

@@ -189,13 +189,15 @@ public record Hdf5Arrays(
 
   /** An attribute as text; empty if the array has none of this name. */
   public Optional<String> attribute(String name, String attribute) {
+    return textsAttribute(name, attribute).stream().findFirst();
+  }
+
+  private List<String> textsAttribute(String name, String attribute) {
     Place place = place(name);
     try {
-      return place.has(attribute)
-          ? Optional.of(place.file().textAttribute(place.path(), attribute))
-          : Optional.empty();
+      return place.has(attribute) ? place.file().textsAttribute(place.path(), attribute) : List.of();
     } catch (DataFileException _) {
-      return Optional.empty(); // an attribute of another type
+      return List.of(); // an attribute of another type
     }
   }
 
@@ -212,7 +214,9 @@ public record Hdf5Arrays(
 
   @Override
   public List<String> dimensions(String name) {
-    return axes.getOrDefault(name, attribute(name, "axes").map(text -> List.of(text.split(",", -1))).orElse(List.of()));
+    List<String> listed = textsAttribute(name, "axes").stream().flatMap(text -> Arrays.stream(text.split(",", -1))).toList();
+    List<String> labels = textsAttribute(name, "DIMENSION_LABELS");
+    return axes.getOrDefault(name, !listed.isEmpty() ? listed : columnMajor ? labels.reversed() : labels);
   }
 
   /** Whether pandas wrote the file, whose tables have no columns that others could read. */
