@@ -36,14 +36,16 @@ final class ColumnRoles {
   ColumnRoles(SynapseSource source, List<String> names, IntPredicate isMatrix) {
     this.source = source;
     this.names = names;
-    source.columns().forEach(this::choose);
-    chosen = hasEnds() || find(Role.WEIGHT).filter(isMatrix::test).isPresent();
+    boolean hasMatrix = Indices.where(names.size(), isMatrix).length > 0;
+    source.columns().forEach(entry -> choose(entry, hasMatrix));
+    chosen = hasEnds() && !find(Role.FROM).equals(find(Role.TO)) || find(Role.WEIGHT).filter(isMatrix::test).isPresent();
     for (int position : chosen ? new int[0] : Indices.where(names.size(), each -> !isUsed(each))) {
       Role.of(names.get(position)).ifPresent(role -> columns.putIfAbsent(role, new Column(position, names.get(position))));
     }
   }
 
-  private void choose(String entry) {
+  /** {@code hasMatrix}: whether one vector may name the neurons along both axes of a matrix. */
+  private void choose(String entry, boolean hasMatrix) {
     String[] parts = entry.split("\\s*=\\s*", 2);
     String wanted = AttributeTable.columnName(parts[parts.length - 1]);
     String given = source.columnsOption() + " names " + SafeText.printable(entry);
@@ -52,14 +54,15 @@ final class ColumnRoles {
     String label = parts.length == 2 ? parts[0] : names.get(position);
     Role role = (parts.length == 2 ? Role.ofStated(label) : Role.of(label))
         .orElseThrow(() -> source.refusal(given, "must be ROLE=%s, where ROLE is %s".formatted(wanted, ROLES)));
-    if (isUsed(position) || columns.putIfAbsent(role, new Column(position, label)) != null) {
+    boolean bothEnds = hasMatrix && role.isEnd() && find(role.otherEnd()).equals(Optional.of(position));
+    if (isUsed(position) && !bothEnds || columns.putIfAbsent(role, new Column(position, label)) != null) {
       throw source.refusal(given, "must name one column for each role, and each column once");
     }
   }
 
-  /** Reads a column that has no role by its name. */
-  void assign(Role role, int position) {
-    columns.put(role, new Column(position, role.toString()));
+  /** Reads a column that has no role yet. {@code label}: its name if that tells the role, or else the role. */
+  void assign(Role role, int position, String label) {
+    columns.put(role, new Column(position, label));
   }
 
   Optional<Integer> find(Role role) {
@@ -108,12 +111,22 @@ final class ColumnRoles {
 
   /** Refuses columns that are not read, unless the user has chosen. {@code describesSynapses}: whether a column could do so. */
   void requireAllUsed(IntPredicate describesSynapses) {
+    requireAllUsed(describesSynapses, _ -> false);
+  }
+
+  /** The same beside a matrix. {@code namesNeurons}: whether a vector could name the neurons along both of its axes. */
+  void requireAllUsed(IntPredicate describesSynapses, IntPredicate namesNeurons) {
     int[] unused = Indices.where(
         names.size(), column -> !isUsed(column) && !UnusedColumns.isExempt(names.get(column), column) && describesSynapses.test(column));
     if (!chosen && unused.length > 0) {
+      String labelled = Arrays.stream(unused).filter(namesNeurons).mapToObj(this::plainName).findFirst()
+          .map(
+              name -> "if %s has the ids of the neurons, give %s,pre=%1$s,post=%1$s; if the matrix has the order of the network, "
+                  .formatted(name, choice(_ -> true)))
+          .orElse("");
       throw source.refusal(
           UnusedColumns.describe(Arrays.stream(unused).mapToObj(this::plainName).toList()),
-          "give %s to read only these%s".formatted(
+          labelled + "give %s to read only these%s".formatted(
               choice(_ -> true),
               columns.containsKey(Role.WEIGHT)
                   ? ""

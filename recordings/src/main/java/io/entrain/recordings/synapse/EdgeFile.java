@@ -30,6 +30,11 @@ public final class EdgeFile {
    * @throws DataFileException if it cannot be read, states something that would not be used, or leaves open what it means
    */
   public static SynapseList read(SynapseSource source) {
+    if (source.file().toString().matches("(?i).*\\.mtx(\\.gz)?")) {
+      throw source.refusal(
+          "is a Matrix Market file, which is not read",
+          "convert it in Python: scipy.sparse.save_npz('weights.npz', scipy.sparse.csr_array(scipy.io.mmread(FILE)))");
+    }
     try {
       return ArrayFiles.hasArrays(source.file())
           ? ArrayFiles.read(source.file(), new ReadingLog(), file -> SynapseArrays.read(source, file))
@@ -58,7 +63,8 @@ public final class EdgeFile {
     try (TableReader table = TableReader.openWithAnyHeader(source.file(), "", notes::add)) {
       List<String> header = table.header();
       ColumnRoles roles = new ColumnRoles(source, header, _ -> false);
-      if (!roles.hasEnds() && source.columns().isEmpty() && (!source.axes().isEmpty() || areNumbers(header.subList(1, header.size())))) {
+      boolean hasAxes = !source.axes().isEmpty() || !axesIn(header.getFirst()).getLast().isEmpty();
+      if (!roles.hasEnds() && source.columns().isEmpty() && (hasAxes || areNumbers(header.subList(1, header.size())))) {
         return matrix(source, table, notes);
       }
       roles.requireEnds(", and " + source.axesOption() + " a matrix with the names of its neurons in the header and the first column");
@@ -83,27 +89,43 @@ public final class EdgeFile {
     return cells.size() > 3 && IntStream.range(0, cells.size()).allMatch(column -> cells.get(column).equals(Integer.toString(column)));
   }
 
-  /** Only numbers, or a header and a first column with the names of the neurons. The corner then names the rows, as pandas writes it. */
+  /** The axes that the corner of a matrix names: both, as in {@code from/to}, or the rows, as pandas writes it. */
+  private static List<String> axesIn(String corner) {
+    List<String> parts = List.of(corner.split("[\\\\/]", -1));
+    boolean both = parts.size() == 2 && parts.stream().allMatch(part -> Role.ofStated(part).filter(Role::isEnd).isPresent());
+    return both ? parts : List.of(corner, "");
+  }
+
+  /** Whether all cells of the header are names of neurons, and a row begins with a weight. */
+  private static boolean namesOnlyColumns(List<String> header, Row row) {
+    return header.stream().allMatch(name -> !name.isEmpty() && Double.isNaN(Condition.number(name)))
+        && Role.ofRows(axesIn(header.getFirst())).isEmpty() && (row.text(0).isEmpty() || !Double.isNaN(row.number(0)));
+  }
+
+  /** Only numbers, or the names of the neurons in a header and perhaps in a first column. Without that, the rows have the same neurons. */
   private static SynapseList matrix(SynapseSource source, TableReader table, List<String> notes) {
     List<String> header = table.header();
-    int first = areNumbers(header) ? 0 : 1;
+    boolean named = !areNumbers(header);
+    Optional<Row> next = named || countsColumns(header) ? table.next() : Optional.of(new Row(1, header));
+    int first = named && next.filter(row -> namesOnlyColumns(header, row)).isEmpty() ? 1 : 0;
     WeightMatrix.Builder elements = new WeightMatrix.Builder();
-    List<String> ofRows = new ArrayList<>();
-    boolean hasHeader = first > 0 || countsColumns(header);
-    for (Optional<Row> next = hasHeader ? table.next() : Optional.of(new Row(1, header)); next.isPresent(); next = table.next()) {
+    List<String> firstCells = new ArrayList<>();
+    for (; next.isPresent(); next = table.next()) {
       Row row = next.get();
       for (int column = first; column < header.size(); column++) {
         if (!row.text(column).isEmpty()) {
-          elements.addUnlessZero(ofRows.size(), column - first, CsvRows.number(source.file(), row, column));
+          elements.addUnlessZero(firstCells.size(), column - first, CsvRows.number(source.file(), row, column));
         }
       }
-      ofRows.add(row.text(0));
+      firstCells.add(row.text(0));
     }
     List<String> ofColumns = header.subList(first, header.size());
-    WeightMatrix matrix = elements.build(ofRows.size(), ofColumns.size());
-    Role endOfRows = matrix.endOfRows(source, List.of(header.getFirst(), ""), first == 0 || ofRows.equals(ofColumns));
-    WeightMatrix.Labels labels = new WeightMatrix.Labels(
-        endOfRows == Role.FROM ? ofRows : ofColumns, endOfRows == Role.FROM ? ofColumns : ofRows, List.of(header.getFirst()));
-    return matrix.synapses(source, endOfRows, Optional.of(labels).filter(_ -> first > 0), true, notes);
+    List<String> ofRows = first == 0 ? ofColumns : firstCells;
+    List<String> axes = first == 0 ? List.of() : axesIn(header.getFirst());
+    WeightMatrix matrix = elements.build(firstCells.size(), ofColumns.size());
+    Role endOfRows = matrix.endOfRows(source, axes, ofRows.equals(ofColumns));
+    WeightMatrix.Labels labels =
+        new WeightMatrix.Labels(endOfRows == Role.FROM ? ofRows : ofColumns, endOfRows == Role.FROM ? ofColumns : ofRows, axes);
+    return matrix.synapses(source, endOfRows, Optional.of(labels).filter(_ -> named), true, notes);
   }
 }

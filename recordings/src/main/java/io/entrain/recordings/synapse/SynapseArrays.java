@@ -11,8 +11,12 @@ import io.entrain.recordings.session.storage.NamedArray;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import us.hebi.matlab.mat.types.Sparse;
 
@@ -25,6 +29,9 @@ import us.hebi.matlab.mat.types.Sparse;
 final class SynapseArrays {
   private static final String SHAPE = "shape";
   private static final String ORIENTED = "oriented";
+
+  /** The words of the name of a vector that says which neurons a matrix has. */
+  private static final Pattern NEURONS = Pattern.compile("(?=.)(neuron|cell|unit|cluster|node|root|body)?(id|name|label|number)?");
 
   private final SynapseSource source;
   private final ArrayFile file;
@@ -91,7 +98,7 @@ final class SynapseArrays {
     }
     Optional<Integer> found = Arrays.stream(Indices.where(arrays.size(), this::isMatrix)).boxed()
         .filter(array -> !roles.isUsed(array) && ends().allMatch(end -> isAlong(end, arrays.get(array)))).findFirst();
-    found.ifPresent(array -> roles.assign(Role.WEIGHT, array));
+    found.ifPresent(array -> roles.assign(Role.WEIGHT, array, Role.WEIGHT.toString()));
     return found;
   }
 
@@ -112,7 +119,8 @@ final class SynapseArrays {
           "must have them in ms; convert them, or take them as they are with %s weight=%s"
               .formatted(source.columnsOption(), AttributeTable.columnName(label(array))));
     }
-    roles.requireAllUsed(other -> arrays.get(other).length() == array.length() || isAlong(arrays.get(other), array));
+    Set<Integer> vectors = ends().findAny().isPresent() ? Set.of() : findLabels(array);
+    roles.requireAllUsed(other -> arrays.get(other).length() == array.length() || isAlong(arrays.get(other), array), vectors::contains);
     for (Role role : List.of(Role.SIGN, Role.DELAY)) {
       if (roles.find(role).isPresent()) {
         throw roles.refusal(role, "has a " + role + " beside a matrix, which is read only from a table", "list the synapses in a table");
@@ -127,6 +135,32 @@ final class SynapseArrays {
     boolean sameLabels = labels.stream().allMatch(each -> each.pre().equals(each.post()));
     Role endOfRows = matrix.endOfRows(source, file.dimensions(array.name()), sameLabels);
     return matrix.synapses(source, endOfRows, labels, !file.isTruthValues(array.name()), List.of());
+  }
+
+  /**
+   * Reads the vectors whose names say that they label a matrix, also if the user has chosen only the matrix, because its neurons would
+   * otherwise go by position. If there are none, returns those that could label both axes.
+   */
+  private Set<Integer> findLabels(NamedArray matrix) throws IOException {
+    int[] along = Indices.where(
+        arrays.size(), other -> !roles.isUsed(other) && arrays.get(other).refusal().isEmpty() && isAlong(arrays.get(other), matrix));
+    Set<Integer> possible = new HashSet<>();
+    for (int other : along) {
+      NamedArray vector = arrays.get(other);
+      if (!vector.is(NamedArray.Form.LIST) && Arrays.stream(vector.texts()).distinct().count() == vector.length()) {
+        Role.of(vector.name()).filter(Role::isEnd).filter(_ -> vector.group().equals(matrix.group()))
+            .ifPresent(end -> roles.assign(end, other, label(vector)));
+        possible.add(other);
+      }
+    }
+    if (ends().findAny().isPresent() || matrix.shape()[0] != matrix.shape()[1]) {
+      return Set.of();
+    }
+    Optional<Integer> both = possible.stream().sorted().filter(other -> arrays.get(other).group().equals(matrix.group()))
+        .filter(other -> NEURONS.matcher(String.join("", Spelling.of(arrays.get(other).last()).words())).matches())
+        .min(Comparator.comparing(other -> Naming.of(arrays.get(other).last()) != Naming.ID));
+    both.ifPresent(other -> List.of(Role.FROM, Role.TO).forEach(end -> roles.assign(end, other, end.toString())));
+    return both.isPresent() ? Set.of() : possible;
   }
 
   private List<String> texts(Role role) throws IOException {

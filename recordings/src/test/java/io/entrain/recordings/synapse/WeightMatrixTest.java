@@ -114,7 +114,8 @@ class WeightMatrixTest {
   @CsvSource(
       delimiter = '|',
       value = {"post,3,1,2/2,,2,/1,5,,/3,,,-1 | |", "pre,0,1,2/2,5,0,0/1,0,0,-1/0,0,2,0 | |",
-        ",c,a,b/b,0,2,0/a,5,0,0/c,0,0,-1 | post,pre | a b c"})
+        ",c,a,b/b,0,2,0/a,5,0,0/c,0,0,-1 | post,pre | a b c", "c,a,b/0,0,-1/5,0,0/0,2,0 | post,pre | a b c",
+        "pre\\post,c,a,b/b,-1,0,0/a,0,0,2/c,0,5,0 | | a b c"})
   void shouldFollowTheLabelsOfATable(String lines, String axes, String ids) throws IOException {
     AttributeTable neurons = ids == null ? AttributeTable.ofRows(3) : withIds(ids.split(" "));
     assertThat(texts(SynapseFiles.read(table(folder, lines), "", axes).in(neurons, 0, 1, _ -> {})))
@@ -139,6 +140,51 @@ class WeightMatrixTest {
     Path file = npz(folder, Map.of("J", npy("3, 3", WEIGHTS), name, npy(shape, new double[9])));
     assertThatThrownBy(() -> read(file, "", "post,pre")).hasMessageContainingAll(cause, "`wiring_columns` weight=J");
     assertThat(read(file, "weight=J", "post,pre")).isEqualTo(SYNAPSES);
+  }
+
+  /** The matrix of {@link #SYNAPSES} for the neurons 10, 20 and 30, in another order. */
+  private Path labelled(String... names) throws IOException {
+    Map<String, byte[]> arrays = new HashMap<>(Map.of("W", npy("3, 3", 0, 0, -1, 5, 0, 0, 0, 2, 0)));
+    Arrays.stream(names).forEach(name -> arrays.put(name, vector(30, 10, 20)));
+    return npz(folder, arrays);
+  }
+
+  private static List<String> readWithIds(Path file, String columns) {
+    return texts(SynapseFiles.read(file, columns, "post,pre").in(withIds("10", "20", "30"), 0, 1, _ -> {}));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"ids|''", "cellNames|''", "ids|W", "pre post|W", "ids|pre=ids,post=ids,weight=W", "order|pre=order,post=order"})
+  void shouldFollowTheVectorsThatLabelAMatrix(String names, String columns) throws IOException {
+    assertThat(readWithIds(labelled(names.split(" ")), columns)).containsExactlyInAnyOrderElementsOf(SYNAPSES);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"order|W,pre=order,post=order", "ids depth|from=ids,to=ids,W"})
+  void shouldOfferARemedyThatKeepsTheLabels(String names, String remedy) throws IOException {
+    Path file = labelled(names.split(" "));
+    assertThatThrownBy(() -> readWithIds(file, "")).hasMessageContaining("`wiring_columns` " + remedy);
+    assertThat(readWithIds(file, remedy)).containsExactlyInAnyOrderElementsOf(SYNAPSES);
+  }
+
+  @Test
+  void shouldTakeTheAxesFromTheLabelsOfDimensions() {
+    Path file = write(hdf5().doubles("J", WEIGHTS, 3, 3).attribute("J", "DIMENSION_LABELS", new String[] {"pre", "post"}));
+    assertThat(read(file, "", null)).containsExactlyInAnyOrderElementsOf(TRANSPOSED);
+  }
+
+  @Test
+  void shouldTakeTheRowsFromTheFirstHalfOfACorner() throws IOException {
+    Path file = Files.writeString(folder.resolve("w.csv"), "from/to,1,2,3\n1,0,2,0\n2,0,0,-1\n3,5,0,0\n");
+    assertThat(read(file, "", null)).containsExactlyInAnyOrderElementsOf(SYNAPSES);
+  }
+
+  @Test
+  void shouldRefuseMatrixMarketByName() throws IOException {
+    Path file = Files.writeString(folder.resolve("w.mtx"), "%%MatrixMarket matrix coordinate real general\n2 2 1\n1 2 0.5\n");
+    assertThatThrownBy(() -> read(file, "", "post,pre")).hasMessageContainingAll("Matrix Market", "save_npz");
   }
 
   @Test
