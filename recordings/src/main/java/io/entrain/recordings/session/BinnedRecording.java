@@ -120,11 +120,11 @@ public record BinnedRecording(
     return ended(trials.event(event));
   }
 
-  private BinnedRecording ended(double[] zeros) {
+  private BinnedRecording ended(double[] eventS) {
     double[] stops =
-        Vectors.of(zeros.length, part -> (zeros[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
+        Vectors.of(eventS.length, part -> (eventS[part] + segments.timeS(binsWithData(part), binWidthS)) / trials.secondsPerUnit());
     Trials ended = new Trials(trials.table().with(Trials.STOP, stops), trials.secondsPerUnit());
-    return new BinnedRecording(units, ended, zeros, segments, binWidthS, bins, counts);
+    return new BinnedRecording(units, ended, eventS, segments, binWidthS, bins, counts);
   }
 
   /** Number of bins up to the last one with data. Programs fill the rest of short trials with NaN. */
