@@ -251,6 +251,66 @@ class KeptFilesIT {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"type", "id", "role", "recorded_neuron"})
+  void shouldNotReplaceAColumnThatTheUserHasWritten(String column) throws IOException {
+    run(folder, "init @own --rates @session.h5 -t 1");
+    Path table = folder.resolve("own/neurons.csv");
+    AttributeCsv.write(table, AttributeCsv.read(table).withConstant(column, "mine"));
+    Files.copy(table, Files.createDirectory(folder.resolve("copy")).resolve("neurons.csv"));
+    Files.copy(folder.resolve("own/entrain.conf"), folder.resolve("copy/entrain.conf"));
+    String edited = Files.readString(table);
+    for (String name : List.of("own", "copy")) {
+      assertThat(new Request("", "init @" + name + " --rates @session.h5 -t 1").runIn(folder).err()).contains(column, "is not replaced");
+      assertThat(folder.resolve(name).resolve("neurons.csv")).hasContent(edited);
+    }
+  }
+
+  @Test
+  void shouldReplaceItsOwnColumnsAfterAnotherProgramHasSavedThem() throws IOException {
+    run(folder, "init @own --rates @session.h5 -t 1 --hold-out-neurons 50%");
+    Path table = folder.resolve("own/neurons.csv");
+    Files.writeString(table, Files.readString(table).replaceAll("(?m)(?<=,)([0-9]+)(?=,|$)", "$1.0"));
+    run(folder, "init @own --rates @session.h5 -t 1");
+    assertThat(AttributeCsv.read(table).columns()).doesNotContain("role");
+    assertThat(folder.resolve("own/earlier-1")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"init @own --rates @session.h5 -t 1", "init @own --rates @session.h5 -t 1 --inputs pulses"})
+  void shouldKeepACopyOfTheNeuronsIfItIsNotKnownWhoHasWrittenThem(String init) throws IOException {
+    run(folder, init);
+    Path table = folder.resolve("own/neurons.csv");
+    String recorded = Files.readString(table);
+    String edited = recorded.replace("other", "mine");
+    Files.writeString(table, edited);
+    Files.delete(folder.resolve("own/recorded-columns.txt"));
+    run(folder, init);
+    assertThat(table).hasContent(recorded);
+    assertThat(folder.resolve("own/earlier-1/neurons.csv")).hasContent(edited);
+  }
+
+  @Test
+  void shouldPutAsideResultsOnlyIfTheNetworkChanges() throws IOException {
+    run(folder, "init @new -t 1");
+    Path network = folder.resolve("new");
+    Path own = Files.writeString(Files.createDirectory(network.resolve("perturbations")).resolve("mine.csv"), "silence\n1\n");
+    Set<String> before = contents(network).keySet();
+    run(folder, "train @new -n 1 -t 1");
+    run(folder, "test @new -t 1 --no-plot --spikes all --record 1");
+    run(folder, "perturb @new --spikes all" + PERTURB + "50%");
+    Directories.names(network).stream().filter(name -> name.startsWith("ckpt")).forEach(name -> Directories.remove(network.resolve(name)));
+    run(folder, "init @new -t 1");
+    Map<String, String> results = new TreeMap<>(contents(network));
+    results.keySet().removeIf(name -> before.contains(name) || name.matches("(.*/)?\\..*"));
+    assertThat(results).containsKeys("test.h5", "spikes.h5", "intracellular.h5", "learning-curve.csv");
+
+    assertThat(new Request("", "init @new -t 1 --tasks 2").runIn(folder).err()).contains("earlier-1");
+    assertThat(contents(network.resolve("earlier-1"))).isEqualTo(results);
+    assertThat(contents(network)).doesNotContainKeys(results.keySet().toArray(String[]::new));
+    assertThat(own).exists();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"P-ckpt9.h5", "ckpt3.json"})
   void shouldNotDeleteAFileThatIsNamedLikeACheckpoint(String name) throws IOException {
     Path own = Files.writeString(folder.resolve("net").resolve(name), "mine");

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.Entrain;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.ConfigException;
+import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.result.provenance.Provenance;
@@ -148,6 +149,12 @@ final class ResultsCommandIT {
     Files.delete(network.resolve("ckpt3.json"));
     Files.deleteIfExists(network.resolve("ckpt-best.json"));
     succeed("init", network, "--rates", recording, "--fold", 1, "-t", 1);
+    assertThat(states(network)).isEmpty();
+    // Earlier releases left the results in the directory.
+    for (String name : List.of("test.h5", "spikes.h5", "comparison-variance.csv", "comparison.json", "fit.json", "perturbations")) {
+      Directories.remove(network.resolve(name));
+      Files.move(network.resolve("earlier-1").resolve(name), network.resolve(name));
+    }
     succeed("train", network, "-n", 3, "-t", 1);
     assertThat(states(network)).containsOnly("stale");
   }

@@ -40,6 +40,7 @@ import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.ColumnOrigins;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentCopy;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -164,7 +165,10 @@ public final class CalibrationStage {
   private GivenSettings copyParameters(Path copy) {
     GivenSettings seed = new GivenSettings(settings.source(), List.of("seed = " + config().seed()));
     BaseParameters base = BaseParameters.forInitialisation(directory, settings);
-    base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE, NeuronAttributes.RECORDED_COLUMNS);
+    base.copyTo(copy, seed, HEADER, NeuronAttributes.FILE, ColumnOrigins.FILE);
+    if (ColumnOrigins.areUnknownIn(directory)) {
+      ColumnOrigins.noteCopy(copy);
+    }
     return base.inCopy(seed);
   }
 
@@ -229,7 +233,7 @@ public final class CalibrationStage {
     SharedInitialisation.requireNoCheckpoints(directory, config);
     Provenance.Refinement done = new Provenance.Refinement(planned.afterMs(), planned.loopsPerTask(), toLastLoop, result.rounds());
     // The parameters are read again, so that an edit during the pilot runs is noticed.
-    ExperimentCopy.write(draft(), result.network(), openTarget(), files -> {
+    ExperimentCopy.write(draft(), result.network(), openTarget(), reporter::warn, files -> {
       ProvenanceFile.writer(provenance.calibrated(done), directory).accept(files);
       otherFiles.accept(files);
     });
@@ -281,7 +285,7 @@ public final class CalibrationStage {
 
     if (!ExperimentDirectory.isInitialised(pilot)) {
       ExperimentCopy
-          .write(draft(), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {});
+          .write(draft(), round.network().get(), ExperimentDirectory.openForInitialisation(pilot, copyParameters(pilot)), _ -> {}, _ -> {});
     }
     ExperimentDirectory opened = ExperimentDirectory.open(pilot);
     JobContext context = reporter.context();

@@ -202,7 +202,7 @@ public final class OriginalImport {
           "with the targets that TrainSpikingNet.jl generates, networks get worse after some hundred loops; `lower_targets` prevents this"
               + " (docs/how-to/trainspikingnet.md)");
     }
-    directory.files().replace(files -> {
+    directory.files().replace(notes, files -> {
       if (staticSynapses != null) {
         files.writeStatic(staticSynapses);
       }

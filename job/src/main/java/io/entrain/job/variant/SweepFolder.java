@@ -15,6 +15,7 @@ import io.entrain.request.SweepRequest;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Refits;
+import io.entrain.training.experiment.ColumnOrigins;
 import io.entrain.training.experiment.NeuronAttributes;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -139,6 +140,9 @@ public final class SweepFolder {
     GivenSettings swept = combination.given(OPTION);
     GivenSettings given = base.withLongerLeadIn(swept).orElse(swept);
     Path target = Refits.newest(folder.resolve(combination.name()));
-    return new SweptNetwork(combination, target, base.inCopy(given), () -> base.copyTo(target, given, HEADER, NeuronAttributes.FILE));
+    return new SweptNetwork(combination, target, base.inCopy(given), () -> {
+      base.copyTo(target, given, HEADER, NeuronAttributes.FILE);
+      ColumnOrigins.noteCopy(target);
+    });
   }
 }

@@ -136,7 +136,7 @@ final class CheckpointDirectory {
   Path setAsideAfter(int loop) {
     Path folder = path;
     try {
-      folder = newFolder();
+      folder = newFolder(path);
       List<String> files = names().stream().filter(name -> CheckpointNames.epochOf(name).isPresent() && loopOf(name) > loop)
           .sorted(Comparator.comparing(name -> CheckpointNames.dataOf(name).isEmpty())).toList();
       for (String file : files) {
@@ -169,7 +169,7 @@ final class CheckpointDirectory {
         .map(path::resolve).toList();
   }
 
-  private Path newFolder() throws IOException {
+  static Path newFolder(Path path) throws IOException {
     for (int number = 1;; number++) {
       try {
         return Files.createDirectory(path.resolve(CheckpointNames.earlierFolder(number)));

@@ -4,9 +4,11 @@ import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.WeightDigest;
 import io.entrain.files.DamagedFileException;
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
 import io.entrain.network.NeuronRange;
 import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -152,6 +154,15 @@ public final class CheckpointStore {
   /** Moves the checkpoints after a loop to a new folder in the data directory, which is returned. Must not be called during training. */
   public Path setAsideAfter(int loop) {
     return directory.setAsideAfter(loop);
+  }
+
+  /** Creates the next folder {@code earlier-N} of a data directory. */
+  public static Path newEarlierFolder(Path directory) {
+    try {
+      return CheckpointDirectory.newFolder(directory);
+    } catch (IOException e) {
+      throw IoFailures.writing(directory, e);
+    }
   }
 
   /** Refuses a directory in which a file of the user is named like a part of a checkpoint. It would be taken for a failed write. */

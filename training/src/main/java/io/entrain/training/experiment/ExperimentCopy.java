@@ -24,14 +24,16 @@ public final class ExperimentCopy {
    * Writes the copy, all or nothing. The caller must hold the lock of the target.
    *
    * @param changed the experiment of the original, with other targets, plastic weights, penalty, trial currents and stimulations
+   * @param warnings receives where the results of an earlier network in the target have gone
    * @param otherFiles writes files that become valid together with the copy
    * @throws ConfigException if the parameters of the two directories differ
    */
-  public static void write(Path original, Experiment changed, ExperimentDirectory target, Consumer<ExperimentFiles> otherFiles) {
+  public static void write(
+      Path original, Experiment changed, ExperimentDirectory target, Consumer<String> warnings, Consumer<ExperimentFiles> otherFiles) {
     if (!target.loaded().experiment().digest().equals(changed.config().digest())) {
       throw new ConfigException(target.path() + ": its parameters have changed while it was initialised; run the command again");
     }
-    target.files().replace(files -> {
+    target.files().replace(warnings, files -> {
       ExperimentFiles.ALL.stream().filter(name -> !REPLACED.contains(name) && Files.exists(original.resolve(name)))
           .forEach(name -> AtomicFile.copy(original.resolve(name), files.path(name)));
       SynapseTable plastic = changed.model().plasticSynapses();

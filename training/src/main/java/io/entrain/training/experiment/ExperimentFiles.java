@@ -72,7 +72,7 @@ public final class ExperimentFiles {
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, INITIAL, PARAMETERS,
-          StartingCouplingsFile.NAME, NeuronAttributes.FILE, NeuronAttributes.RECORDED_COLUMNS, GivenSettings.FILE_NAME, OPTIONS,
+          StartingCouplingsFile.NAME, NeuronAttributes.FILE, ColumnOrigins.FILE, GivenSettings.FILE_NAME, OPTIONS,
           PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
@@ -103,7 +103,7 @@ public final class ExperimentFiles {
 
   public void writeNeurons(AttributeTable neurons, TargetPlan plan) {
     NeuronAttributes.write(directory, neurons);
-    NeuronAttributes.noteRecordedColumns(directory, plan);
+    NeuronAttributes.noteWrittenColumns(directory, plan);
   }
 
   /** Where a file of the initialisation is, or is to be written. */
@@ -122,13 +122,15 @@ public final class ExperimentFiles {
    * disk space. Only one process at a time may call this. If the directory was already initialised, it gets a new identity, because it then
    * contains another experiment. Otherwise it keeps its identity: runs may have been submitted for it.
    *
+   * @param warnings receives where the results of an {@linkplain EarlierNetwork earlier network} have gone
    * @param writing writes all new files to the location that it receives
    */
-  public <T> T replace(Function<ExperimentFiles, T> writing) {
+  public <T> T replace(Consumer<String> warnings, Function<ExperimentFiles, T> writing) {
     boolean again = complete();
     OutputCheck.PLAIN.require(directory, ResultFiles.INITIALISATION);
     try (AtomicFileSet files = AtomicFileSet.begin(directory, ParameterSnapshot.FILE_SET, ALL)) {
       T result = writing.apply(new ExperimentFiles(files.folder(), config));
+      EarlierNetwork.setAside(directory, files.folder(), warnings);
       if (again) {
         ExperimentIdentity.create(files.folder());
       } else {

@@ -6,12 +6,10 @@ import io.entrain.attributes.CalciumImaging;
 import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ConfigException;
-import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
 import io.entrain.files.SafeText;
 import io.entrain.files.Sha256;
-import io.entrain.files.TextFile;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.training.metrics.RecordedUnits;
@@ -27,8 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 public final class NeuronAttributes {
   /** Name of the file in a data directory. It has a row for each neuron. */
   public static final String FILE = "neurons.csv";
-
-  /** Has a checksum for each column that the last initialisation has taken from its recording. Any other column is the user's. */
-  public static final String RECORDED_COLUMNS = "recorded-columns.txt";
 
   private static final String NUMBER = "neuron";
   private static final String ID = "id";
@@ -64,18 +59,37 @@ public final class NeuronAttributes {
     }
   }
 
-  /** Notes which columns of the file, as it is now, come from the recording of these targets. */
-  static void noteRecordedColumns(Path directory, TargetPlan plan) {
-    recordedIn(plan).filter(recorded -> !recorded.columns().isEmpty()).ifPresent(recorded -> {
-      AttributeTable written = withoutHidden(directory);
-      AtomicFile.writeText(
-          directory.resolve(RECORDED_COLUMNS),
-          recorded.columns().stream().map(column -> checksumLine(written, column) + "\n").collect(Collectors.joining()));
-    });
+  /** Notes which columns of the file, as it is now, are made up or come from the recording of these targets. */
+  static void noteWrittenColumns(Path directory, TargetPlan plan) {
+    List<String> recorded = recordedIn(plan).map(AttributeTable::columns).orElse(List.of());
+    AttributeTable written = stored(directory);
+    if (!written.columns().isEmpty()) {
+      ColumnOrigins
+          .note(directory, written, written.columns().stream().filter(name -> MADE_UP.contains(name) || recorded.contains(name)).toList());
+    }
   }
 
-  private static String checksumLine(AttributeTable table, String column) {
-    return Sha256.fingerprint(String.join("\n", table.texts(column))) + " " + column;
+  /** The columns that may be the user's, and have values that the file in {@code next} lacks. */
+  static List<String> lostColumns(Path directory, Path next) {
+    ColumnOrigins origins = new ColumnOrigins(directory);
+    if (origins.isCopy() || !Files.exists(directory.resolve(FILE))) {
+      return List.of();
+    }
+    AttributeTable before = stored(directory);
+    List<String> written = origins.unchangedIn(before);
+    AttributeTable after = stored(next);
+    return before.columns().stream().filter(column -> !written.contains(column)).filter(column -> {
+      List<String> old = ColumnOrigins.values(before, column);
+      List<String> now = after.has(column) ? ColumnOrigins.values(after, column) : List.of();
+      return column.equals(NUMBER)
+          ? !counts(old, 0) && !counts(old, 1)
+          : IntStream.range(0, old.size())
+              .anyMatch(row -> !old.get(row).isEmpty() && (row >= now.size() || !old.get(row).equals(now.get(row))));
+    }).toList();
+  }
+
+  private static boolean counts(List<String> cells, int first) {
+    return IntStream.range(0, cells.size()).allMatch(row -> cells.get(row).equals(String.valueOf(first + row)));
   }
 
   /**
@@ -129,13 +143,14 @@ public final class NeuronAttributes {
     if (!Files.exists(file)) {
       return recorded.orElseGet(() -> AttributeTable.ofRows(neurons));
     }
+    requireNoOwnRoles(directory);
     if (recorded.isPresent()) {
       return withOwnColumns(recorded.get(), directory, notes);
     }
     AttributeTable all = ordered(parse(file, notes));
     AttributeTable units = withoutHidden(directory);
     AttributeTable stored = units.rows() == neurons ? units : all;
-    AttributeTable own = without(stored, recordedColumns(directory));
+    AttributeTable own = without(stored, writtenColumns(directory));
     if (own.rows() == neurons) {
       return own.without(RecordedUnits.COLUMN);
     } else if (Files.exists(directory.resolve(ExperimentFiles.PARAMETERS)) && without(own, MADE_UP).columns().isEmpty()) {
@@ -151,12 +166,30 @@ public final class NeuronAttributes {
             .map(units -> units.select(recording.tables().columnOfNeuron())));
   }
 
-  /** The columns of the file that are still as the last initialisation has taken them from its recording. */
-  private static List<String> recordedColumns(Path directory) {
-    Path noted = directory.resolve(RECORDED_COLUMNS);
-    List<String> lines = Files.exists(noted) ? TextFile.read(noted).lines().toList() : List.of();
-    AttributeTable stored = withoutHidden(directory);
-    return stored.columns().stream().filter(column -> lines.contains(checksumLine(stored, column))).toList();
+  /** The columns of the file that are still as the last initialisation has written them. */
+  private static List<String> writtenColumns(Path directory) {
+    return new ColumnOrigins(directory).unchangedIn(stored(directory));
+  }
+
+  /** Refuses columns of the user whose names an initialisation needs. Without checksums, their values tell whose they are. */
+  private static void requireNoOwnRoles(Path directory) {
+    AttributeTable stored = stored(directory);
+    ColumnOrigins origins = new ColumnOrigins(directory);
+    List<String> written = origins.unchangedIn(stored);
+    List<String> own = Stream.of(NeuronRole.COLUMN, RecordedUnits.COLUMN).filter(name -> stored.has(name) && !written.contains(name))
+        .filter(name -> origins.hasChecksums() || !ColumnOrigins.values(stored, name).stream().allMatch(cell -> isMadeUp(name, cell)))
+        .toList();
+    if (!own.isEmpty()) {
+      throw new ConfigException(
+          "%s: has your own values in %s, which an initialisation writes itself, and is not replaced; rename or delete such a column"
+              .formatted(directory.resolve(FILE), String.join(" and ", own)));
+    }
+  }
+
+  private static boolean isMadeUp(String column, String cell) {
+    return column.equals(NeuronRole.COLUMN)
+        ? List.of(NeuronRole.TRAINED, NeuronRole.UNTRAINED, NeuronRole.HELD_OUT, NeuronRole.HIDDEN).contains(cell)
+        : cell.chars().allMatch(Character::isDigit);
   }
 
   private static AttributeTable without(AttributeTable table, List<String> columns) {
@@ -164,23 +197,29 @@ public final class NeuronAttributes {
   }
 
   /**
-   * Adds the columns that the user has written into the file. A file with ids whose origin is not noted, such as a copy, comes from a
-   * recording, and counts only for the same units.
+   * Adds the columns that the user has written into the file. If their origin is not known, a file with ids comes from a recording, and
+   * counts only for the same units.
    *
-   * @throws ConfigException if the recording would replace a table of the user
+   * @throws ConfigException if the recording would replace values of the user
    */
   private static AttributeTable withOwnColumns(AttributeTable recorded, Path directory, Consumer<String> notes) {
     AttributeTable stored = withoutHidden(directory);
-    AttributeTable own = without(without(stored, MADE_UP), recordedColumns(directory));
-    boolean sameRows = own.rows() == recorded.rows();
-    boolean sameIds = stored.has(ID) && recorded.has(ID) && stored.texts(ID).equals(recorded.texts(ID));
-    if (own.columns().isEmpty() || own.has(ID) && !sameIds) {
+    AttributeTable own = without(without(stored, MADE_UP), writtenColumns(directory));
+    boolean ofRecording = own.has(ID) && ColumnOrigins.areUnknownIn(directory);
+    boolean sameIds = stored.has(ID) && recorded.has(ID) && ColumnOrigins.values(stored, ID).equals(ColumnOrigins.values(recorded, ID));
+    if (own.columns().isEmpty() || ofRecording && !sameIds) {
       return recorded;
     }
-    if (!sameIds
-        && !(sameRows && own.columns().stream().filter(recorded::has).allMatch(name -> own.texts(name).equals(recorded.texts(name))))) {
+    if (own.rows() != recorded.rows()) {
       throw new ConfigException(
           directory.resolve(FILE) + ": describes the neurons otherwise than the recording, and is not replaced; move it elsewhere");
+    }
+    List<String> differing = own.columns().stream()
+        .filter(name -> recorded.has(name) && !ColumnOrigins.values(own, name).equals(ColumnOrigins.values(recorded, name))).toList();
+    if (!differing.isEmpty() && !ofRecording) {
+      throw new ConfigException(
+          "%s: has other values than the recording in %s, and is not replaced; rename such a column to keep it, or delete it"
+              .formatted(directory.resolve(FILE), SafeText.printableWords(String.join(", ", differing))));
     }
     if (stored.has(ID) && !sameIds) {
       notes.accept(

@@ -122,7 +122,7 @@ public final class Rewiring {
    */
   public static void write(
       ExperimentDirectory original, Experiment changed, ExperimentDirectory target, String origin, Consumer<ExperimentFiles> otherFiles) {
-    ExperimentCopy.write(original.path(), changed, target, files -> {
+    ExperimentCopy.write(original.path(), changed, target, _ -> {}, files -> {
       Optional.ofNullable(changed.model().staticSynapses()).ifPresent(files::writeStatic);
       if (original.files().drawnTasks() > 0) { // a cluster stores no synapses, which it draws again
         files.writeStimulus(changed.tasks().stream().map(TaskTables::stimulus).toList());

@@ -109,7 +109,7 @@ public final class ExperimentInitializer {
     }
     NeuronConstants constants = ConstantsFactory.of(config, directory.plugins());
     List<Stimulation> stimulations = plan.stimulations().stream().map(each -> HiddenNeurons.include(each, config, neurons)).toList();
-    return directory.files().replace(files -> {
+    return directory.files().replace(progress::warn, files -> {
       files.writeNeurons(neurons, plan);
       NeuronAttributes.note(neurons).ifPresent(notes::add);
       InitReport report = write(files, plan, inputs, constants, options, wiring, stimulations, untrained, notes);

@@ -84,7 +84,7 @@ public final class SharedInitialisation {
       InitialPartFile.read(directory, part, counts, statistics);
     }
     InitialActivity activity = InitialPass.activity(config.time(), config.population(), counts, statistics);
-    InitReport report = directory.files().replace(files -> {
+    InitReport report = directory.files().replace(_ -> {}, files -> {
       otherFiles.accept(files);
       files.writeInitial(activity, tasks);
       files.writeParameters(directory.loaded());

@@ -13,7 +13,6 @@ import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.training.checkpoint.WeightsId;
-import io.entrain.training.output.FileKind;
 import io.entrain.training.output.ResultFiles;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class IntracellularRecorder {
 
   private static final List<String> QUANTITIES = List.of("potential", "current", "plastic_current");
 
-  public static final ResultFiles FILES = ResultFiles.of(NAME, FileKind.hdf5("plastic_current"));
+  public static final ResultFiles FILES = ResultFiles.INTRACELLULAR;
 
   /** Of each quantity. All of them are kept in memory, which takes 300 MB. */
   private static final int MAX_SAMPLES = 25_000_000;

@@ -25,17 +25,22 @@ public interface FileKind {
   /** Whether a regular file is of this kind. */
   boolean includes(Path file) throws IOException;
 
-  /** Deletes a file if it is of this kind, and returns whether it was. */
-  default boolean remove(Path file) {
+  /** Whether there is a file of this kind at a path. */
+  default boolean has(Path file) {
     try {
-      boolean own = Files.isRegularFile(file) && includes(file);
-      if (own) {
-        Directories.remove(file);
-      }
-      return own;
+      return Files.isRegularFile(file) && includes(file);
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
+  }
+
+  /** Deletes a file if it is of this kind, and returns whether it was. */
+  default boolean remove(Path file) {
+    boolean own = has(file);
+    if (own) {
+      Directories.remove(file);
+    }
+    return own;
   }
 
   /** A file of a network in HDF5, with one of these datasets or attributes of the root. Converted recordings have no digest. */

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -64,6 +65,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   public static final FileKind RESOURCES = table("time,trained_s");
 
   public static final ResultFiles TEST = NONE.file("test.h5", hdf5("ineurons"));
+
+  public static final ResultFiles INTRACELLULAR = NONE.file("intracellular.h5", hdf5("plastic_current"));
 
   public static final ResultFiles TEST_FIGURES = NONE
       .figureWithTable("test-syninput-task#", "neuron,time_ms,target").figureWithTable("test-psth-task#", "neuron,bin_start_ms")
@@ -141,6 +144,42 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   public static ResultFiles perturbationOfFolds(String name) {
     return NONE.file(name + "-folds.csv", table("perturbation,group,fold"))
         .file(name + "-folds.json", json("format_version", "document"));
+  }
+
+  /** The files and folders in a data directory with results of its network. Files of another kind are left out. */
+  public static List<Path> ofNetworkIn(Path directory) {
+    Set<Path> found = new LinkedHashSet<>();
+    Stream.of(
+        TRAINING, TEST, TEST_FIGURES, OTHER_FIGURES, COMPARISON, COMPARISON_NOTES, MEAN_RATES, FIT, FOLD, ANALYSIS, AGREEMENT,
+        spikes("spikes.h5"), spikes("spikes.npz"), spikes("spikes.nwb"), INTRACELLULAR, of("report.html", REPORT))
+        .forEach(results -> found.addAll(results.existingIn(directory)));
+    Path comparisons = directory.resolve("comparisons");
+    namesIn(comparisons).filter(name -> name.matches("[0-9a-f]{16}.*")).map(comparisons::resolve).forEach(found::add);
+    Path perturbations = directory.resolve("perturbations");
+    namesIn(perturbations).filter(name -> name.endsWith("-scan.txt")).map(perturbations::resolve).forEach(found::add);
+    namesIn(perturbations).filter(name -> name.matches(".+(\\.h5|-verdicts\\.csv)"))
+        .map(name -> name.replaceFirst("(\\.h5|-verdicts\\.csv)$", "")).distinct().forEach(name -> {
+          List<Path> files = perturbation(name).existingIn(perturbations);
+          found.addAll(files);
+          if (!files.isEmpty() && Files.isDirectory(perturbations.resolve(name))) {
+            found.add(perturbations.resolve(name));
+          }
+        });
+    return List.copyOf(found);
+  }
+
+  private static Stream<String> namesIn(Path folder) {
+    return Files.isDirectory(folder) ? Directories.names(folder).stream() : Stream.empty();
+  }
+
+  private List<Path> existingIn(Path folder) {
+    List<Path> own = new ArrayList<>();
+    forEachIn(folder, List.of(FigureKind.values()), (file, kind) -> {
+      if (kind.has(file)) {
+        own.add(file);
+      }
+    });
+    return own;
   }
 
   /** Results that consist of one file. */
