@@ -9,6 +9,7 @@ import io.entrain.engine.learning.Sharing;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.files.Directories;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
@@ -118,15 +119,23 @@ public final class TestRunner {
     }
   }
 
-  /** Comparisons read {@code spikes.h5}, so it stays unless this test saves another one. */
-  private void removeEarlier(Path folder) {
-    ResultFiles.TEST_FIGURES.removeFrom(folder, List.of());
-    IntracellularRecorder.FILES.removeFrom(folder, List.of());
-    TestOptions.SpikeOutput output = options.spikes();
+  /** The files in a folder that go with its test. Comparisons read {@code spikes.h5}, so it stays until a test saves another one. */
+  public static List<Path> dependentFiles(Path folder) {
+    List<Path> files = new ArrayList<>(ResultFiles.TEST_FIGURES.in(folder));
+    files.addAll(IntracellularRecorder.FILES.in(folder));
     for (SpikeFormat format : SpikeFormat.values()) {
-      if (format != SpikeFormat.SONATA || output != null && output.format() == format) {
-        ResultFiles.spikes(format.fileName()).removeFrom(folder, List.of());
+      if (format != SpikeFormat.SONATA) {
+        files.addAll(ResultFiles.spikes(format.fileName()).in(folder));
       }
+    }
+    return files;
+  }
+
+  private void removeEarlier(Path folder) {
+    dependentFiles(folder).forEach(Directories::remove);
+    TestOptions.SpikeOutput output = options.spikes();
+    if (output != null) {
+      ResultFiles.spikes(output.format().fileName()).removeFrom(folder, List.of());
     }
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -25,10 +26,12 @@ public interface FileKind {
   /** Whether a regular file is of this kind. */
   boolean includes(Path file) throws IOException;
 
-  /** Whether there is a file of this kind at a path. */
-  default boolean has(Path file) {
+  /** Whether there is a regular file of this kind at a path. */
+  default boolean isAt(Path file) {
     try {
       return Files.isRegularFile(file) && includes(file);
+    } catch (NoSuchFileException _) {
+      return false; // another process has just deleted it
     } catch (IOException e) {
       throw IoFailures.reading(file, e);
     }
@@ -36,7 +39,7 @@ public interface FileKind {
 
   /** Deletes a file if it is of this kind, and returns whether it was. */
   default boolean remove(Path file) {
-    boolean own = has(file);
+    boolean own = isAt(file);
     if (own) {
       Directories.remove(file);
     }

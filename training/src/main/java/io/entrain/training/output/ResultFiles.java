@@ -86,9 +86,12 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .file("comparison-psths.h5", hdf5("held_out_hz")).file("comparison.json", json("inputs", "weights_digest"))
       .figures("comparison", "comparison-stimulations", "comparison-sessions", "comparison-areas");
 
+  /** The folder with a subfolder for each further comparison of the same trials. */
+  public static final String OTHER_COMPARISONS = "comparisons";
+
   /** What a comparison of a test writes into the data directory, wherever its tables go. */
   public static final ResultFiles COMPARISON_NOTES =
-      NONE.file("single-trials.json", json("experiment", "scores")).file("comparisons/latest", beginning("[0-9a-f]{16}"));
+      NONE.file("single-trials.json", json("experiment", "scores")).file(OTHER_COMPARISONS + "/latest", beginning("[0-9a-f]{16}"));
 
   public static final ResultFiles MEAN_RATES = NONE.file("comparison-mean-rates.csv", table("checkpoint_loop,task,neurons"));
 
@@ -175,7 +178,7 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   private List<Path> existingIn(Path folder) {
     List<Path> own = new ArrayList<>();
     forEachIn(folder, List.of(FigureKind.values()), (file, kind) -> {
-      if (kind.has(file)) {
+      if (kind.isAt(file)) {
         own.add(file);
       }
     });
@@ -198,11 +201,18 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
    * @param kept the files of the new result
    */
   public void removeFrom(Path folder, Collection<Path> kept) {
+    in(folder).stream().filter(file -> !kept.contains(file)).forEach(Directories::remove);
+  }
+
+  /** The files of these results that a folder has, with the figures in all formats. Files of another kind are left out. */
+  public List<Path> in(Path folder) {
+    List<Path> found = new ArrayList<>();
     forEachIn(folder, List.of(FigureKind.values()), (file, kind) -> {
-      if (!kept.contains(file)) {
-        kind.remove(file);
+      if (kind.isAt(file)) {
+        found.add(file);
       }
     });
+    return found;
   }
 
   /** Visits the files that exist with these names. Without any format, figures and their tables are left out. */
