@@ -49,7 +49,7 @@ class Scan:
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"], name: str = "scan") -> "Scan":  # noqa: A003
-        """Opens a complete scan of a network or of a cross-validation. Fails if its weights were replaced since.
+        """Opens a complete scan of a network or of a cross-validation. Fails if its weights or a perturbation were replaced since.
 
         ``name``: that of the scan; for ``entrain perturb --perturbations``, that of the file without ``.csv``.
         """
@@ -180,7 +180,8 @@ def _read(directory: Path, name: str, saved_in: Any = None) -> Scan:
         folder = Path(saved_in or network, "perturbations")
         if not (folder / f"{name}-scan.txt").is_file():
             known = ", ".join(sorted(file.name.removesuffix("-scan.txt") for file in folder.glob("*-scan.txt"))) or "there are none"
-            raise EntrainError(f"name = {name!r}: must be one of the complete scans in {network}: {known}")
+            cause = "A scan is no longer complete once a later call has replaced one of its perturbations; repeat it then."
+            raise EntrainError(f"name = {name!r}: must be one of the complete scans in {network}: {known}. {cause}")
         listed.append((folder / f"{name}-scan.txt").read_text(encoding="utf-8").splitlines())
         if listed[-1] != listed[0]:
             raise EntrainError(f"{network}: has another scan with the name {name!r} than the first fit; repeat the scan of {directory}")

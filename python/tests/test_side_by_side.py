@@ -233,7 +233,9 @@ class EveryCallTest(InFolder):
 class StoredResultsTest(InFolder):
     """Another call begins when a stored result has been read in part. The reading goes on once that call waits or has ended."""
 
-    def assert_one_result(self, read: Callable[[], object], replace: Callable[[], object], module: object, step: str) -> None:
+    def assert_one_result(
+        self, read: Callable[[], object], replace: Callable[[], object], module: object, step: str, refusal: str = ""
+    ) -> None:
         before, original, stopped = content(read()), getattr(module, step), threading.Event()
         rivals: List[Any] = []
 
@@ -249,7 +251,10 @@ class StoredResultsTest(InFolder):
             meanwhile = content(read())
         rivals[0].result()
         np.testing.assert_equal(meanwhile, before)
-        self.assertRaises(AssertionError, np.testing.assert_equal, content(read()), before)
+        if refusal:
+            self.assertRaisesRegex(entrain.EntrainError, refusal, read)
+        else:
+            self.assertRaises(AssertionError, np.testing.assert_equal, content(read()), before)
 
     def test_should_open_the_files_of_one_test(self) -> None:
         plain().test(2, record=[0])
@@ -264,7 +269,9 @@ class StoredResultsTest(InFolder):
 
     def test_should_open_the_files_of_one_scan(self) -> None:
         plain().scan(2, silence=[[2], [3]])
-        self.assert_one_result(lambda: entrain.Scan.open("plain"), lambda: plain().perturb(3, silence=[3]), results_module, "KeptFile")
+        self.assert_one_result(
+            lambda: entrain.Scan.open("plain"), lambda: plain().perturb(3, silence=[3]), results_module, "KeptFile",
+            "a later call has replaced one of its perturbations")
 
     def test_should_open_the_tables_of_one_comparison(self) -> None:
         entrain.fit("fitted", convert("session.h5"), **FIT)

@@ -45,6 +45,38 @@ class ReplacedResultsIT {
   }
 
   @Test
+  void shouldRemoveTheScansAndComparisonsOfAReplacedPerturbation() throws IOException {
+    Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
+    Path stored = data.resolve("perturbations");
+    Path other = Files.createDirectories(stored.resolve("first/comparisons/0123456789abcdef-bin20"));
+    List<Path> comparisons = List.of(stored.resolve("first/comparison.csv"), other.resolve("comparison.csv"));
+    for (Path file : comparisons) {
+      Files.writeString(file, "neuron,model_hz,recorded_hz\n");
+    }
+    Files.writeString(other.resolve("comparison-areas.csv"), "mine");
+    Files.writeString(stored.resolve("notes-scan.txt"), "to be repeated:\nfirst\n");
+    Files.writeString(stored.resolve("unaffected-scan.txt"), "second\n");
+    Path one = Files.writeString(folder.resolve("one.csv"), "name,silence\nfirst,1\n");
+    succeed("perturb", data, "--perturbations", one, "-n", 3, "-t", 1, "--no-plot");
+    assertThat(Directories.names(stored)).filteredOn(name -> name.endsWith("-scan.txt"))
+        .containsExactly("notes-scan.txt", "one-scan.txt", "unaffected-scan.txt");
+    assertThat(comparisons).noneMatch(Files::exists);
+    assertThat(other.resolve("comparison-areas.csv")).exists();
+  }
+
+  @Test
+  void shouldKeepAScanAsLongAsItsNumbersAndVerdictsAreTheSame() throws IOException {
+    Path table = Files.writeString(folder.resolve("one.csv"), "silence\n1\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
+    succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--no-plot", "--spikes", "all");
+    assertThat(data.resolve("perturbations/one-scan.txt")).exists();
+    Files.writeString(data.resolve("perturbations/silence-1-verdicts.csv"), "perturbation,from_ms\nother,0\n");
+    succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--no-plot");
+    assertThat(data.resolve("perturbations/one-scan.txt")).doesNotExist();
+  }
+
+  @Test
   void shouldNotListAnInterruptedScanAsComplete() throws IOException {
     Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
     succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");

@@ -9,6 +9,7 @@ import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
 import io.entrain.files.Json;
+import io.entrain.files.TextFile;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationNames;
@@ -36,6 +37,7 @@ import io.entrain.training.output.ResultFiles;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.RecordedEffects;
 import io.entrain.verdict.SessionEffect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -196,7 +198,12 @@ public final class PerturbJob {
         }
         files.add(PerturbationResultsFile.write(folder, results));
         writeTrials.run();
+        Path table = PerturbationResultsFile.file(folder, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX);
+        String earlierVerdicts = Files.exists(table) ? TextFile.read(table) : "";
         files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
+        if (!TextFile.read(table).equals(earlierVerdicts)) { // the same numbers can get other verdicts, as for edited areas
+          PerturbationResultsFile.scans(files.getFirst()).forEach(Directories::remove);
+        }
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
         }

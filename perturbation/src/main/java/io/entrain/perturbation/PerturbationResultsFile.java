@@ -7,6 +7,8 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
+import io.entrain.files.IoFailures;
+import io.entrain.files.RetryingFiles;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
@@ -14,11 +16,13 @@ import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.output.FileKind;
 import io.entrain.training.output.ResultFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -71,6 +76,9 @@ public final class PerturbationResultsFile {
   public static final String VERDICTS_SUFFIX = "-verdicts.csv";
 
   private static final String ENDING = ".h5";
+  private static final String SCAN_SUFFIX = "-scan.txt";
+  /** A line of the list of a scan. Notes and tables have other lines. */
+  private static final Pattern LISTED_NAME = Pattern.compile("[^\\s,]+");
   private static final String PERTURBATION = "perturbation";
 
   private PerturbationResultsFile() {}
@@ -96,14 +104,18 @@ public final class PerturbationResultsFile {
   }
 
   public static Path scanFile(Path directory, Path table) {
-    return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + "-scan.txt");
+    return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + SCAN_SUFFIX);
   }
 
   /** Whether a file is such a list, of which at least one perturbation is still there, or is among those that are asked for now. */
   public static boolean isScan(Path file, List<PerturbationChoice> choices) throws IOException {
     Set<String> known = new HashSet<>(Directories.names(Directories.of(file)));
     choices.forEach(choice -> known.add(choice.fileName() + ENDING));
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().anyMatch(name -> known.contains(name + ENDING));
+    return lines(file).stream().anyMatch(name -> known.contains(name + ENDING));
+  }
+
+  private static List<String> lines(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
   }
 
   /**
@@ -200,18 +212,68 @@ public final class PerturbationResultsFile {
     return file(directory, choice, "");
   }
 
+  private static String nameOf(Path results) {
+    return String.valueOf(results.getFileName()).replaceFirst("\\.h5$", "");
+  }
+
+  /** The lists of the scans that include the results in this file. */
+  public static List<Path> scans(Path results) {
+    FileKind scan = file -> {
+      List<String> lines = lines(file);
+      return lines.contains(nameOf(results)) && lines.stream().allMatch(LISTED_NAME.asMatchPredicate());
+    };
+    return Directories.names(Directories.of(results)).stream().filter(name -> name.endsWith(SCAN_SUFFIX)).map(results::resolveSibling)
+        .filter(scan::isAt).toList();
+  }
+
+  /**
+   * The files that go with the results in this file: the lists of the scans that include them, the comparisons of their trials, these
+   * trials, and their tables and figures.
+   */
+  public static List<Path> dependentFiles(Path results) {
+    Path folder = Directories.of(results);
+    String name = nameOf(results);
+    List<Path> files = new ArrayList<>(scans(results));
+    Path trials = folder.resolve(name);
+    Path others = trials.resolve(ResultFiles.OTHER_COMPARISONS);
+    if (Files.isDirectory(others)) {
+      Directories.names(others).forEach(other -> files.addAll(ResultFiles.COMPARISON.in(others.resolve(other))));
+    }
+    files.addAll(ResultFiles.COMPARISON.in(trials));
+    files.addAll(IntracellularRecorder.FILES.in(trials));
+    for (SpikeFormat format : SpikeFormat.values()) {
+      files.addAll(ResultFiles.spikes(format.fileName()).in(trials));
+    }
+    ResultFiles.perturbation(name).in(folder).stream().filter(file -> !file.endsWith(name + ENDING)).forEach(files::add);
+    return files;
+  }
+
   /**
    * Writes results to a data directory, and returns the file. That of an earlier test of the same perturbation is replaced. All its other
-   * files are deleted first, so that not even an interruption leaves them beside other numbers.
+   * files are deleted first, so that not even an interruption leaves them beside other numbers. If the numbers are exactly the same, their
+   * verdicts and the lists of their scans stay.
    */
   public static Path write(Path directory, PerturbationResults results) {
     Directories.create(directory.resolve(FOLDER));
-    ResultFiles.perturbation(results.choice().fileName()).removeFrom(directory.resolve(FOLDER), List.of(file(directory, results.choice())));
-    Path trials = folder(directory, results.choice());
-    IntracellularRecorder.FILES.removeFrom(trials, List.of());
-    for (SpikeFormat format : SpikeFormat.values()) {
-      ResultFiles.spikes(format.fileName()).removeFrom(trials, List.of());
+    Path file = file(directory, results.choice());
+    Path fresh = file.resolveSibling("." + results.choice().fileName() + ".new");
+    writeNumbers(fresh, results);
+    try {
+      List<Path> outdated = new ArrayList<>(dependentFiles(file));
+      if (Files.exists(file) && Files.mismatch(file, fresh) < 0) {
+        outdated.removeAll(scans(file));
+        outdated.removeAll(List.of(reviewFile(directory, results.choice()), file(directory, results.choice(), VERDICTS_SUFFIX)));
+      }
+      outdated.forEach(Directories::remove);
+      RetryingFiles.move(fresh, file);
+      AtomicFile.forceDirectory(Directories.of(file));
+    } catch (IOException e) {
+      throw IoFailures.writing(file, e);
     }
+    return file;
+  }
+
+  private static void writeNumbers(Path file, PerturbationResults results) {
     List<TaskEffects> tasks = results.tasks();
     List<GroupCounts> others = results.groups().getFirst().tasks();
     Recovery recovery = results.recovery();
@@ -257,8 +319,7 @@ public final class PerturbationResultsFile {
         .doubles("recovery_course_error", Estimate.errors(recovery.course()))
         .doubles("recovery", new double[] {recovery.atEnd().mean(), recovery.atEnd().error()})
         .doubles("recovery_period_ms", new double[] {recovery.fromMs(), recovery.toMs()})
-        .write(file(directory, results.choice()));
-    return file(directory, results.choice());
+        .write(file);
   }
 
   private static Stream<Effect> sets(TaskEffects task) {
