@@ -59,7 +59,6 @@ import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -200,11 +199,15 @@ public final class CompareJob {
     Optional<SingleTrialScore> singleTrials = !needsConnectivityCheck(folder, inputs.checkpointLoop(), heldOut)
         ? Optional.empty()
         : new SingleTrialCheck(network, estimates, recording, sessions, heldOutFold, inputs, results.isPoorFit()).run(reporter);
-    List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
-    files.addAll(writeRates(compared, parts, folder, inputs.weights()));
-    files.add(inputs.writeForComparison(folder, binMs));
-    boolean repeatsFit = !isScoreOfFit && folder.equals(directory) && provenance.selection() != null;
-    if (!repeatsFit) { // its figures still show the same score
+    boolean repeatsFit = isScoreOfFit
+        ? Files.exists(folder.resolve(StoredResults.COMPARISON)) && ComparisonTables.hasSameScores(folder, results)
+        : folder.equals(directory) && provenance.selection() != null;
+    List<Path> files = ComparisonFolder.replace(
+        folder, inputs, binMs, repeatsFit,
+        () -> Stream
+            .concat(ComparisonTables.write(results, folder).stream(), writeRates(compared, parts, folder, inputs.weights()).stream())
+            .toList());
+    if (isScoreOfFit && repeatsFit) { // a fit draws its figures anew
       ResultFiles.COMPARISON.removeFrom(folder, files);
     }
     choice.markAsLatest(folder);
@@ -345,9 +348,7 @@ public final class CompareJob {
     Path folder = new ComparisonFolder(network, home, request, inputs).besideOthers();
     outputs().require(folder, ResultFiles.COMPARISON);
     Directories.create(folder);
-    List<Path> files = new ArrayList<>(ComparisonTables.write(results, folder));
-    files.add(inputs.writeForComparison(folder, binMs));
-    ResultFiles.COMPARISON.removeFrom(folder, files);
+    List<Path> files = ComparisonFolder.replace(folder, inputs, binMs, false, () -> ComparisonTables.write(results, folder));
     return new Result(results, inputs.checkpointLoop(), 0, Optional.empty(), Optional.empty(), period, folder, files, reporter.warnings());
   }
 

@@ -10,8 +10,12 @@ import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.provenance.StoredResult;
 import io.entrain.result.provenance.StoredResults;
 import io.entrain.result.table.ComparisonTables;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Decides where the files of a comparison go, so that they replace only those of the same request.
@@ -20,7 +24,7 @@ import java.nio.file.Path;
  */
 record ComparisonFolder(StoredNetwork network, Path home, CompareRequest request, ResultInputs inputs) {
   /** The folder with a subfolder for each comparison that {@link #home} has no room for. */
-  private static final String OTHERS = "comparisons";
+  private static final String OTHERS = ResultFiles.OTHER_COMPARISONS;
 
   /** There, this file names the folder of the last comparison of a test. It is missing if that was the data directory. */
   private static final String LATEST = "latest";
@@ -60,6 +64,20 @@ record ComparisonFolder(StoredNetwork network, Path home, CompareRequest request
     Path directory = home.toAbsolutePath().normalize();
     Path absolute = folder.toAbsolutePath().normalize();
     return (absolute.startsWith(directory) ? directory.relativize(absolute) : absolute).toString();
+  }
+
+  /**
+   * Replaces the comparison in a folder, and returns the new files. The earlier files go first, and the inputs precede the tables, so a
+   * killed process leaves files of one comparison only.
+   *
+   * @param repeatsFit whether the folder has the same comparison as the score of a fit, which must stay whole at all times
+   */
+  static List<Path> replace(Path folder, ResultInputs inputs, int binMs, boolean repeatsFit, Supplier<List<Path>> writeTables) {
+    if (!repeatsFit) {
+      ResultFiles.COMPARISON.removeFrom(folder, List.of());
+    }
+    Path stated = inputs.writeForComparison(folder, binMs);
+    return Stream.concat(writeTables.get().stream(), Stream.of(stated)).toList();
   }
 
   /** Records which folder has the last comparison. */
