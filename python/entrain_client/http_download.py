@@ -8,7 +8,7 @@ import shutil
 import tempfile
 import urllib.parse
 from pathlib import Path
-from typing import Dict, Iterable, List, Optional
+from typing import Dict, Iterable, List, Optional, Set
 
 from .command import EntrainError, warn
 from .http_files import PARAMETERS, PART_BYTES, ControlApi, describe, differences, has_work, list_files, read_part, show_progress
@@ -19,6 +19,17 @@ from .transfer import RefusedError
 _ATTEMPTS = 10
 _CHECKPOINT = re.compile(r"ckpt[^/]*\.json|(wpWeightIn|P)-ckpt[^/]*\.h5")
 _STAGING = ".fetching-"
+_TABLE_OR_FIGURE = r"(-page\d+)?\.(csv|pdf|svg|png)"
+_OF_COMPARISON = rf"comparison(-(variance|areas|sessions|variability|stimulations|changes))?{_TABLE_OR_FIGURE}|comparison-(rates|psths)\.h5"
+# The names of the files that go with the main file of a result, and what they add to the name of a perturbation.
+_DEPENDENT = {
+    "test.h5": r"intracellular\.h5|spikes\.(npz|nwb)|"
+    rf"test-((syninput|psth|raster|sources)-task\d+|population|weights|fit|correlation|explained|neurons){_TABLE_OR_FIGURE}",
+    "comparison.csv": _OF_COMPARISON,
+}
+_OF_PERTURBATION = (
+    rf"\.json|(-(verdicts|sessions|recovery|effects|areas|neurons|tasks))?{_TABLE_OR_FIGURE}|/intracellular\.h5|/spikes\.(h5|npz|nwb)|"
+    rf"/(comparisons/[^/]+/)?({_OF_COMPARISON}|comparison\.json)")
 
 
 def fetch(cluster: ControlApi, run: str, to: Optional[Path], replace: bool) -> Path:
@@ -102,11 +113,17 @@ def _publish(fetched: List[str], staging: Path, target: Path, replace: bool) -> 
     trained = {os.path.dirname(name) for name in fetched if _is_checkpoint(name)}
     checkpoints = [name for name in own if _is_checkpoint(name) and os.path.dirname(name) in trained]
     lost = [name for name in own if (_differ(target / name, staging / name) if name in arriving else name in checkpoints)]
-    _require_allowed(target, lost, replace)
+    new = [name for name in fetched if name in lost or name not in own]
+    left = _left_over(new, [name for name in own if name not in arriving], target)
+    _require_allowed(target, lost + left, replace)
+    if left:
+        earlier = _create_earlier("", staging, target)
+        for name in left:
+            (earlier / name).parent.mkdir(parents=True, exist_ok=True)
+            os.replace(target / name, earlier / name)
+        warn(f"the remaining files of the replaced results are now in {earlier}")
     for folder in {os.path.dirname(name) for name in lost if name in checkpoints}:
-        names = (os.path.join(folder, f"earlier-{number}") for number in itertools.count(1))
-        earlier = target / next(name for name in names if not (target / name).exists() and not (staging / name).exists())
-        earlier.mkdir()
+        earlier = _create_earlier(folder, staging, target)
         for name in reversed(_in_order(name for name in checkpoints if os.path.dirname(name) == folder)):
             os.replace(target / name, earlier / os.path.basename(name))
         warn(f"the local checkpoints are now in {earlier}")
@@ -114,6 +131,29 @@ def _publish(fetched: List[str], staging: Path, target: Path, replace: bool) -> 
         if name in lost or not (target / name).exists():
             (target / name).parent.mkdir(parents=True, exist_ok=True)
             os.replace(staging / name, target / name)
+
+
+def _create_earlier(folder: str, staging: Path, target: Path) -> Path:
+    names = (os.path.join(folder, f"earlier-{number}") for number in itertools.count(1))
+    earlier = target / next(name for name in names if not (target / name).exists() and not (staging / name).exists())
+    earlier.mkdir()
+    return earlier
+
+
+def _left_over(new: List[str], only_local: List[str], target: Path) -> List[str]:
+    """The local files that go with a result whose main file is new. Only the engine can tell them from those of the user by content."""
+    left: Set[str] = set()
+    for main in new:
+        folder, name = main[:main.rfind("/") + 1], os.path.basename(main)
+        pattern = _DEPENDENT.get(name)
+        if f"/{folder}".endswith("/perturbations/") and name.endswith(".h5"):
+            stem = name.removesuffix(".h5")
+            pattern = f"{re.escape(stem)}({_OF_PERTURBATION})"
+            scans = (each for each in only_local if each.startswith(folder) and each.endswith("-scan.txt"))
+            left.update(scan for scan in scans if stem.encode() in (target / scan).read_bytes().splitlines())
+        if pattern:
+            left.update(filter(re.compile(f"{re.escape(folder)}({pattern})").fullmatch, only_local))
+    return sorted(left)
 
 
 def _differ(one: Path, other: Path) -> bool:

@@ -8,6 +8,7 @@ from pathlib import Path
 from unittest import mock
 
 import entrain_client as entrain
+from entrain_client import http_download, http_files
 from run_guides import code
 
 PARAMETERS = "seed = 11, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30 ms, stim_off = 40 ms, u0_skip_time = 50 ms\n"
@@ -128,6 +129,20 @@ class WithoutEngineTest(unittest.TestCase):
         with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
             self.assertEqual(entrain.open(run.fetch(sent, replace=True)).learning_curve().loop[-1], 6)
         self.assertEqual({file.name for file in (sent / "earlier-1").iterdir()}, first | {"ckpt9.json"})
+
+    def test_leaves_no_file_beside_a_replaced_result(self) -> None:
+        staging, target = self.folder / "staging", self.folder / "target"
+        fetched = ["test.h5", "perturbations/p.h5"]
+        left = ["intracellular.h5", "test-psth-task1.csv", "perturbations/p/spikes.h5", "perturbations/p/comparison.csv"]
+        left.append("perturbations/dose-scan.txt")
+        kept = ["spikes.h5", "test-notes.csv", "perturbations/p-2.csv", "perturbations/p/notes.txt"]
+        for folder, names, text in ((staging, fetched, "new"), (target, fetched + left + kept, "p")):
+            for name in names:
+                (folder / name).parent.mkdir(parents=True, exist_ok=True)
+                (folder / name).write_text(text)
+        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
+            http_download._publish(fetched, staging, target, True)
+        self.assertCountEqual(http_files.list_files(target)[0], fetched + kept + [f"earlier-1/{name}" for name in left])
 
     def test_tells_studies_of_the_same_name_apart(self) -> None:
         recording = self.folder / "session.h5"

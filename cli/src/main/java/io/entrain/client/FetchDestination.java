@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * The local directory into which files are fetched. They are collected in a hidden folder in it, and renamed when all have arrived. That
- * folder stays if the fetch fails, so that the next one continues. Local files that the cluster lacks are kept.
+ * folder stays if the fetch fails, so that the next one continues. Local files that the cluster lacks are kept, unless they belong to a
+ * result that is replaced.
  */
 final class FetchDestination implements AutoCloseable {
   private static final String STAGING = ".fetching";
@@ -75,19 +75,21 @@ final class FetchDestination implements AutoCloseable {
    * @throws ControlException if local work would be lost or displaced, and this is not allowed
    */
   void publish(List<String> fetched, boolean replace) throws IOException {
-    Set<String> arriving = new LinkedHashSet<>(fetched);
+    Set<String> listed = Set.copyOf(fetched);
     for (FileTree.Entry left : Files.exists(staging) ? FileTree.of(staging).files() : List.<FileTree.Entry>of()) {
-      if (!arriving.contains(left.name())) {
+      if (!listed.contains(left.name())) {
         Files.delete(staged(left.name()));
       }
     }
     TransferRecord before = TransferRecord.read(directory);
     TransferRecord after = before.after(fetched, this::staged);
+    Set<String> kept = Set.of();
     if (!replace) {
       Set<String> trained = fetched.stream().filter(DirectoryMerge::isCheckpoint).map(DirectoryMerge::folder).collect(Collectors.toSet());
       trained.forEach(folder -> requireNoLocalTraining(folder, before));
-      arriving.removeAll(keptLocally(fetched, trained, before));
+      kept = keptLocally(fetched, trained, before);
     }
+    List<String> arriving = new WholeResults(staging, directory).makeRoom(fetched, kept);
     DirectoryMerge.publish(staging, arriving, directory)
         .forEach(earlier -> listener.notice("the local checkpoints that the cluster does not have are now in " + earlier));
     after.write(directory);
