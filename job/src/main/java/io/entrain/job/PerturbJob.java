@@ -198,12 +198,7 @@ public final class PerturbJob {
         }
         files.add(PerturbationResultsFile.write(folder, results));
         writeTrials.run();
-        Path table = PerturbationResultsFile.file(folder, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX);
-        String earlierVerdicts = Files.exists(table) ? TextFile.read(table) : "";
-        files.add(VerdictTable.write(results, verdicts, folder, recorded, review.recordingSha256()));
-        if (!TextFile.read(table).equals(earlierVerdicts)) { // the same numbers can get other verdicts, as for edited areas
-          PerturbationResultsFile.scans(files.getFirst()).forEach(Directories::remove);
-        }
+        files.add(replaceVerdicts(judged, files.getFirst(), folder, recorded, review));
         if (spikes != null) {
           files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
         }
@@ -231,6 +226,18 @@ public final class PerturbJob {
     effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
     effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
     return new Result(effects, reporter.warnings());
+  }
+
+  /** The same numbers can get other verdicts, as for edited areas. Scans that list this perturbation are then no longer what they were. */
+  private static Path replaceVerdicts(
+      RecordedEffects judged, Path resultsFile, Path folder, Optional<RecordedTrials> recorded, EffectReview review) {
+    Path table = PerturbationResultsFile.file(folder, judged.results().choice(), PerturbationResultsFile.VERDICTS_SUFFIX);
+    String earlier = Files.exists(table) ? TextFile.read(table) : "";
+    Path written = VerdictTable.write(judged.results(), judged.verdicts(), folder, recorded, review.recordingSha256());
+    if (!TextFile.read(table).equals(earlier)) {
+      PerturbationResultsFile.scans(resultsFile).forEach(Directories::remove);
+    }
+    return written;
   }
 
   private static List<Warning> caveats(PerturbationResults results, StoredNetwork network, AttributeTable neurons) {
