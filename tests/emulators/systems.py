@@ -82,7 +82,7 @@ def windows(cache: Path, work: Path) -> System:
         write_for_java_24(jar, entries)
     # h5py is not available, so only the modules that run commands are usable.
     shutil.copytree(ROOT / "python", home / "python", ignore=shutil.ignore_patterns("build", "__pycache__", "__init__.py"))
-    (home / "python/numpy.py").write_text("class ndarray: pass\n")
+    (home / "python/numpy.py").write_text("def __getattr__(name): return type(name, (), {})\n")
     # The default SecureRandom lists the network interfaces, which crashes Wine 8.
     security = jdk / "conf/security/java.security"
     settings, provider = security.read_text(), re.compile(r"(?m)^(security\.provider\.\d+=)(\w+)")
