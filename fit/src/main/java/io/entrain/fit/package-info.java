@@ -37,7 +37,7 @@
  * to 9, it has only the trial currents. {@link io.entrain.fit.pulses.HiddenTargets} makes up the targets of its hidden neurons, and
  * {@link io.entrain.fit.pulses.PulseStart} fits all weights to all targets by ridge regression.
  *
- * <p>If the recording has <b>signals</b>, both methods leave out couplings, trial currents and pilot runs.
+ * <p>A recording with <b>signals</b> has its own methods, which leave out couplings, trial currents and pilot runs.
  * {@link io.entrain.fit.glm.SignalModel} gives the rates of each trial, and {@link io.entrain.fit.signals.SignalStart} the targets and the
  * weights.
  *

@@ -20,18 +20,15 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
-import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
-import io.entrain.fit.signals.SignalStart;
+import io.entrain.fit.network.Estimates;
 import io.entrain.fit.variability.RecordedVariability;
-import io.entrain.input.SignalNeurons;
 import io.entrain.input.TransferFunction;
 import io.entrain.job.task.CalibrationTasks;
 import io.entrain.recordings.CellTypes;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.SessionPart;
-import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.result.provenance.Provenance;
@@ -62,6 +59,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,15 +180,19 @@ public final class CalibrationStage {
   public void run(
       FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
       Consumer<Map<String, Object>> decisions) {
-    Provenance provenance = storedDraft.provenance();
-    if (SignalNeurons.of(config()).exist()) {
-      RecordingFile learned = Optional.ofNullable(provenance.recording()).map(stored -> new RecordingFile(stored.file()))
-          .filter(file -> TrialSignals.areIn(file.session()))
-          .orElseThrow(() -> new ConfigException("feedforward_rates.args.signals: needs a converted recording with signals"));
-      runWithSignals(new SignalModel(TrainingSet.of(learned, Objects.requireNonNullElse(provenance.heldOutFold(), 0), List.of()), true));
+    run(design, fallback, variability, this::estimatesOfDraft, decisions);
+  }
+
+  /** Calibrates the draft of a fit, which shares the estimates from its training trials among its stages. */
+  public void run(
+      FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
+      Supplier<Optional<Estimates>> estimates, Consumer<Map<String, Object>> decisions) {
+    Optional<Experiment> complete = FitMethod.of(config()).withoutCalibration(this::readDraft, estimates, reporter);
+    if (complete.isPresent()) {
+      write(new Calibration.Result(complete.get(), 0), true, _ -> {});
       return;
     }
-    Provenance.Refinement planned = Objects.requireNonNull(provenance.pilotRun());
+    Provenance.Refinement planned = Objects.requireNonNull(storedDraft.provenance().pilotRun());
     Experiment draft = Experiment.read(storedDraft.directory());
     Calibration.Result result = new Calibration.Result(draft, 0);
     List<SessionGroup> groups = SessionCalibration.groups(draft, sessions.get(), design, overrides);
@@ -217,12 +219,16 @@ public final class CalibrationStage {
     });
   }
 
-  /** The same for a network that learns signals, which needs no pilot run. */
-  public void runWithSignals(SignalModel model) {
-    reporter.advanced("targets of single trials", 0, 1);
-    Draft draft = Draft.of(Experiment.read(storedDraft.directory()), TransferFunctions.stored(storedDraft.directory().files()), 0);
-    Experiment network = SignalStart.complete(draft, model, FitMethod.of(config()).signalInputs(model));
-    write(new Calibration.Result(network, 0), true, _ -> {});
+  private Draft readDraft() {
+    return Draft.of(Experiment.read(storedDraft.directory()), TransferFunctions.stored(storedDraft.directory().files()), 0);
+  }
+
+  /** The estimates from the training trials of the draft; empty if it learns no converted recording. */
+  private Optional<Estimates> estimatesOfDraft() {
+    Provenance provenance = storedDraft.provenance();
+    int fold = Objects.requireNonNullElse(provenance.heldOutFold(), 0);
+    return Optional.ofNullable(provenance.recording())
+        .map(learned -> new Estimates(TrainingSet.of(new RecordingFile(learned.file()), fold, List.of())));
   }
 
   private void write(Calibration.Result result, boolean toLastLoop, Consumer<ExperimentFiles> otherFiles) {

@@ -11,7 +11,6 @@ import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.fit.coupling.SingleTrialScore;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.input.SignalNeurons;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.provenance.StoredResult;
@@ -82,9 +81,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
 
   /** Why no recording can determine the weights of a network, as a clause; empty if one can. */
   static Optional<String> whyNever(ExperimentConfig config) {
-    return SignalNeurons.of(config).exist()
-        ? Optional.of("with signals, it learns the rates of a GLM, without couplings, and many other networks would generate them")
-        : FitMethod.of(config).whyNoCouplings();
+    return FitMethod.of(config).whyNoCouplings();
   }
 
   /** What is known of the network in a directory, without stale scores; nothing if it was not compared since its initialisation. */

@@ -3,7 +3,6 @@ package io.entrain.job;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.input.SignalNeurons;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.request.InitSources;
@@ -58,7 +57,7 @@ final class InferredSigns {
     }
     String origin =
         areInferred(network) ? "They are inferred from correlations, in which interneurons often look excitatory." : "They are arbitrary.";
-    String advice = SignalNeurons.of(network.config()).exist() ? "" : " If you know the types, fit with `excitatory`.";
+    String advice = FitMethod.of(network.config()).connectsRecordedUnits() ? " If you know the types, fit with `excitatory`." : "";
     return Optional.of(
         new Warning(
             Warning.Kind.COUPLINGS,

@@ -5,7 +5,6 @@ import io.entrain.comparison.ShiftScore;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NeuronValues;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.input.SignalNeurons;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
@@ -69,7 +68,7 @@ record PerturbationLimits(Path directory, ExperimentConfig config) {
 
   /** Trials with signals have no usual course. */
   private Optional<String> jump(PerturbationResults results) {
-    return results.timeJump().filter(_ -> !SignalNeurons.of(config).exist()).map(
+    return results.timeJump().filter(_ -> FitMethod.of(config).learnsMeanResponses()).map(
         jump -> String.format(
             Locale.ROOT, "Afterwards, %.0f %% of the trials %s by about %.1f s, so they do not return to their usual course.%s",
             100 * jump.share(), jump.aheadMs() > 0 ? "jump ahead in time" : "fall behind in time", Math.abs(jump.aheadMs()) / 1000,

@@ -4,7 +4,7 @@ import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
-import io.entrain.input.SignalNeurons;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.perturbation.DrivePattern;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice;
@@ -37,8 +37,9 @@ public final class RequestedPerturbations {
   public static List<PerturbationChoice> of(PerturbRequest request, StoredNetwork network) {
     Checkpoints.requireUsable(network.path(), RestorePoint.ofOption(request.restore));
     List<PerturbationChoice> choices = read(request, RecordedTrials.in(network.path().resolve(ExperimentFiles.RATES)));
-    if (SignalNeurons.of(network.config()).exist() && choices.stream().anyMatch(choice -> choice.change() instanceof InputChange)) {
-      throw new ConfigException("`shift`, `strength`, `mix`: this network follows the signals of each trial; give it other `signals`");
+    Optional<String> fixedInputs = FitMethod.of(network.config()).whyNoInputChanges();
+    if (fixedInputs.isPresent() && choices.stream().anyMatch(choice -> choice.change() instanceof InputChange)) {
+      throw new ConfigException("`shift`, `strength`, `mix`: " + fixedInputs.get());
     }
     choices.forEach(choice -> InferredSigns.requireMeaning(choice.change(), network));
     List<String> events = Stream.concat(times(request).flatMap(BETWEEN_WORDS::splitAsStream), changedEvents(choices)).distinct().toList();

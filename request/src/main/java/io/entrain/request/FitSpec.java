@@ -44,12 +44,12 @@ public final class FitSpec extends FitChoices {
   }
 
   /**
-   * Checks that a network with these inputs can have what the other options ask for.
+   * Checks that a network of this method can have what the options ask for.
    *
    * @throws ConfigException if it cannot
    */
-  public void requireSuitableFor(Inputs resolved) {
-    RecordedNetwork.method(resolved).requireSupported(new FitMethod.Options(couplings, excitatory != null, hidden));
+  public void requireSuitableFor(FitMethod method) {
+    method.requireSupported(new FitMethod.Options(couplings, Boolean.TRUE.equals(variability), excitatory != null, hidden));
   }
 
   /** The value of {@link #variability}, or its default. */
@@ -62,15 +62,12 @@ public final class FitSpec extends FitChoices {
     return hasVariability() == withVariability(null).hasVariability();
   }
 
-  /** The same for a recording with signals, whose network has neither couplings nor trial currents. {@code requested}: must suit it. */
-  public FitSpec forSignals(FitSpec requested) {
-    String option =
-        requested.couplings ? "couplings" : Boolean.TRUE.equals(variability) ? "variability" : excitatory == null ? "" : "excitatory";
-    if (!option.isEmpty()) {
-      throw new ConfigException(
-          "`" + option + "`: a network that learns signals has no couplings, trial currents or cell types; leave this out, or convert the "
-              + "recording without `signals`");
+  /** The options as a fit stores them. If its method never has couplings and trial currents, they say so. */
+  public FitSpec resolvedFor(FitMethod method) {
+    if (method.connectsRecordedUnits()) {
+      return this;
     }
+    requireSuitableFor(method);
     FitSpec spec = withVariability(false);
     spec.noCouplings = true;
     return spec;

@@ -37,10 +37,12 @@ import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.input.EventPulses;
+import io.entrain.input.SignalNeurons;
 import io.entrain.job.JobContext;
 import io.entrain.job.OptionNames;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.TrialRates;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.request.InitSources;
 import io.entrain.result.report.PageServer;
 import io.entrain.training.LocalExperiment;
@@ -246,6 +248,12 @@ final class ArchitectureTest {
           .and().haveNameNotMatching(".*\\.(PlannedPerturbation|AblatedTrials)")
           .should().accessTargetWhere(member(RecordedNetwork.Inputs.class, "[A-Z]+|ordinal"))
           .orShould().accessTargetWhere(member(EventPulses.class, "areInputsOf").or(member(EventInputs.class, "respondWith")));
+
+  /** Whether a recording or a network has signals decides its method. Everything else asks that method for what it needs to know. */
+  @ArchTest
+  static final ArchRule shouldAskOnlyTheMethodWhetherAFitHasSignals =
+      noClasses().that().resideOutsideOfPackage("io.entrain.fit.method")
+          .should().accessTargetWhere(member(SignalNeurons.class, "exist").or(member(TrialSignals.class, "areIn")));
 
   /** ControlSets is exempt: it matches recorded neurons with recorded ones, and hidden neurons with hidden ones. */
   @ArchTest

@@ -127,8 +127,8 @@ public record FitDesign(
     return new FitDesign(inputs, start, penalties, pilot, other, testTrials, weakResponseFactor);
   }
 
-  /** The same design for a network that learns signals: it has no pilot runs, and is trained for this number of loops of each task. */
-  public FitDesign forSignals(int loopsPerTask) {
+  /** The same design for a network that has no pilot runs, and is trained for this number of loops of each task. */
+  public FitDesign withoutPilotRuns(int loopsPerTask) {
     return new FitDesign(
         inputs, start, penalties, new Pilot(Correction.SKIPPED, 0, pilot.trials), new Training(loopsPerTask, loopsPerTask, true),
         testTrials,

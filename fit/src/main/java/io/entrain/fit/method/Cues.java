@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Input neurons begin to fire at each event, and their rates decay. The network must bridge the time between such cues. */
@@ -79,10 +80,11 @@ record Cues() implements FitMethod {
   }
 
   @Override
-  public Description describe(FitDesign design, RecordedUnits units, String decay) {
-    return Description.ofInputs(
+  public Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
+    return Description.of(
         "input neurons began to fire at each event of a trial, at rates that decayed with time constants of 50 to 300 ms, and "
-            + "synaptic currents decayed with " + decay);
+            + "synaptic currents decayed with " + parameter.apply("tau_plas"),
+        Description.psthTargets("neuron", design, parameter, denoised));
   }
 
   @Override

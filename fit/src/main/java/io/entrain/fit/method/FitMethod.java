@@ -3,21 +3,28 @@ package io.entrain.fit.method;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.fit.calibration.Calibration;
+import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
-import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.CouplingStart;
+import io.entrain.fit.network.Estimates;
 import io.entrain.fit.network.NetworkRequest;
-import io.entrain.training.experiment.SignalCode;
+import io.entrain.input.SignalNeurons;
+import io.entrain.recordings.ConvertedRecording.Session;
+import io.entrain.recordings.TrialSignals;
+import io.entrain.training.experiment.Experiment;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,24 +37,32 @@ import org.jspecify.annotations.Nullable;
  * <li>the steps that give it its initial weights and targets ({@link #calibration});
  * <li>its sentences of the methods paragraph ({@link #describe}).
  * </ol>
+ *
+ * <p>A recording with signals is fitted by the {@link Signals} method that belongs to the chosen inputs.
  */
-public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
+public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals {
   /** The options of a fit that not every method supports, as far as the user has asked for them. */
-  record Options(boolean couplings, boolean cellTypes, @Nullable Integer hidden) {}
+  record Options(boolean couplings, boolean trialCurrents, boolean cellTypes, @Nullable Integer hidden) {}
 
   /**
    * Clauses of the methods paragraph. Those that do not apply are empty.
    *
-   * @param targetedNeuron what the paragraph calls a neuron whose target comes from a PSTH
    * @param caveat what a reader must know of the trained network
    */
-  record Description(String inputs, String hiddenNeurons, String targetedNeuron, String initialWeights, String caveat) {
-    static Description ofInputs(String inputs) {
-      return new Description(inputs, "", "neuron", "", "");
+  record Description(String inputs, String hiddenNeurons, String targets, String initialWeights, String caveat) {
+    static Description of(String inputs, String targets) {
+      return new Description(inputs, "", targets, "", "");
+    }
+
+    /** The clause on targets that come from PSTHs. {@code neuron}: what the paragraph calls a neuron with such a target. */
+    static String psthTargets(String neuron, FitDesign design, UnaryOperator<String> parameter, boolean denoised) {
+      return "the target current of each %s was computed from the %speri-stimulus time histogram (PSTH) of its training trials, "
+          .formatted(neuron, denoised ? "denoised " : "") + "in bins of " + parameter.apply("learn_every")
+          + (design.pilot().correction() == FitDesign.Correction.ITERATED ? ", and corrected for the errors of pilot runs" : "");
     }
   }
 
-  /** All methods, in the order in which they are asked to recognise a network. */
+  /** The methods for trial averages, in the order in which they are asked to recognise a network. */
   static List<FitMethod> all() {
     return List.of(new Pulses(), new Plain(), new Cues(), new Tiled(true));
   }
@@ -58,7 +73,22 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
 
   /** The method for a network with these parameters. Input neurons from files or plugins count as tiled ones. */
   static FitMethod of(ExperimentConfig config) {
-    return all().stream().filter(method -> method.recognises(config)).findFirst().orElse(new Tiled(false));
+    FitMethod method = all().stream().filter(each -> each.recognises(config)).findFirst().orElse(new Tiled(false));
+    return SignalNeurons.of(config).exist() ? method.withSignals().orElse(method) : method;
+  }
+
+  /** The method with these inputs that learns a recording. Throws a {@link ConfigException} if the inputs cannot carry its signals. */
+  default FitMethod forRecording(Session recording) {
+    if (!TrialSignals.areIn(recording)) {
+      return this;
+    }
+    return withSignals().orElseThrow(
+        () -> new ConfigException("`inputs` " + name() + ": cannot learn the signals of this recording; use `inputs` tiled or pulses"));
+  }
+
+  /** The method that adds the signals of each trial to these inputs; empty if there is none. */
+  default Optional<FitMethod> withSignals() {
+    return Optional.empty();
   }
 
   /** The value of the option {@code inputs}. */
@@ -93,6 +123,11 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
     return List.of(search.parameters(this, request, OptionalDouble.empty()).orElseGet(() -> parameters(request)));
   }
 
+  /** The candidates of a fit, which has these estimates from its training trials. */
+  default List<String> candidates(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
+    return candidates(request, search);
+  }
+
   /** As {@link CouplingStart#tauMs}, but also empty if the method gives this network no couplings. */
   default OptionalDouble couplingTauMs(ExperimentConfig config, int simultaneous) {
     return whyNoCouplings().isPresent() ? OptionalDouble.empty() : CouplingStart.tauMs(config, simultaneous);
@@ -116,21 +151,32 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
     return design(NetworkTraits.generated(request.couplings().isPresent()), request.settings());
   }
 
-  /** What the input neurons get of the signals of each trial. Throws a {@link ConfigException} if the method cannot learn them. */
-  default SignalCode signalInputs(SignalModel model) {
-    throw new ConfigException("`inputs` " + name() + ": cannot learn the signals of this recording; use `inputs` tiled or pulses");
+  /** The decisions for a network that is to learn the training trials of these estimates. */
+  default FitDesign designOfFit(
+      ExperimentConfig config, NetworkTraits network, Estimates estimates, OptionalInt loopsPerTask, DesignOverrides settings) {
+    FitDesign design = design(network, loopsPerTask, settings);
+    int units = estimates.training().description().neurons().rows();
+    // Training would mix stimulated conditions into their controls. If weights can be set and kept like couplings, it is not needed.
+    boolean keepsWeights = !network.coupled() && design.start().stimulations() && couplingTauMs(config, units).isPresent();
+    return keepsWeights
+        ? design(NetworkTraits.of(config, true, network.stimulations()), loopsPerTask, settings).withoutCouplings()
+        : design;
   }
 
-  /** The least number of loops of all conditions together if the network learns signals. */
-  default int signalLoops() {
-    return 1;
+  /**
+   * The network with its initial weights and targets, if this method needs no {@link #calibration} for them.
+   *
+   * @param learned the estimates from the training trials; empty if the network learns no converted recording
+   */
+  default Optional<Experiment> withoutCalibration(Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, ProgressListener progress) {
+    return Optional.empty();
   }
 
   /** The calibration of a draft, with the steps of this method in their order. {@code neurons}: what is known of them. */
   Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings);
 
-  /** {@code decay}: the time constant of the synapses, with its unit. */
-  Description describe(FitDesign design, RecordedUnits units, String decay);
+  /** {@code parameter}: gives the value of a parameter with its unit. {@code denoised}: whether the learned PSTHs were denoised. */
+  Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised);
 
   /** Sentences for a user whose network is below the baseline; empty if the inputs cannot be the cause. */
   Optional<String> adviceBelowBaseline();
@@ -138,6 +184,21 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain {
   /** Whether the network gets trial currents. {@code requested}: the option {@code variability}; null if it was not given. */
   default boolean hasTrialCurrents(@Nullable Boolean requested) {
     return Boolean.TRUE.equals(requested);
+  }
+
+  /** Whether the network learns the mean response of each condition, and is judged by it. Otherwise, this holds for single trials. */
+  default boolean learnsMeanResponses() {
+    return true;
+  }
+
+  /** Whether the recorded neurons have outgoing synapses. Without these, a network has neither couplings nor cell types. */
+  default boolean connectsRecordedUnits() {
+    return true;
+  }
+
+  /** A clause that says why the inputs of such a network cannot be shifted, scaled or mixed, and what to do; empty if they can. */
+  default Optional<String> whyNoInputChanges() {
+    return Optional.empty();
   }
 
   /** Whether the inputs are known to signal the condition throughout the trial. */

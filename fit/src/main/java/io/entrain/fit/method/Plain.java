@@ -13,6 +13,7 @@ import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The network has no input neurons. A random stimulus before each trial starts its activity, as in Arthur et al. (2023). */
 record Plain() implements FitMethod {
@@ -42,8 +43,9 @@ record Plain() implements FitMethod {
   }
 
   @Override
-  public Description describe(FitDesign design, RecordedUnits units, String decay) {
-    return Description.ofInputs("no input neurons were locked to the events of a trial");
+  public Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
+    return Description
+        .of("no input neurons were locked to the events of a trial", Description.psthTargets("neuron", design, parameter, denoised));
   }
 
   @Override

@@ -14,26 +14,22 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
-import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.pulses.HiddenDesign;
 import io.entrain.fit.pulses.PulseParameters;
 import io.entrain.fit.pulses.PulseStart;
 import io.entrain.input.EventPulses;
 import io.entrain.network.SharedPlasticWiring;
-import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The network gets only a brief pulse at each event, and generates what follows. Hidden neurons stand for the unrecorded circuit. */
 record Pulses() implements FitMethod {
-  /** With signals, each loop is another recorded trial, and the hidden neurons need hundreds to learn what to keep of them. */
-  private static final int SIGNAL_LOOPS = 600;
-
   /** The number of training loops of each task in a network with pulses. With half as many, trial currents cost a point of the score. */
   private static final DesignSetting PULSE_LOOPS = DesignSetting.count("pulse_loops", 20);
   /** The ridge penalty of a network with pulses, for each row of the targets and times {@code tau_plas}, 1/ms. */
@@ -131,13 +127,8 @@ record Pulses() implements FitMethod {
   }
 
   @Override
-  public SignalCode signalInputs(SignalModel model) {
-    return model.presentValues();
-  }
-
-  @Override
-  public int signalLoops() {
-    return SIGNAL_LOOPS;
+  public Optional<FitMethod> withSignals() {
+    return Optional.of(new PulsedSignals(this));
   }
 
   @Override
@@ -161,13 +152,14 @@ record Pulses() implements FitMethod {
   }
 
   @Override
-  public Description describe(FitDesign design, RecordedUnits units, String decay) {
+  public Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
     String inputs = "besides a constant input, the network received only pulses of at most 100 ms at the start of a trial and at its "
-        + "events, one of which signalled the condition, and synaptic currents decayed with " + decay;
+        + "events, one of which signalled the condition, and synaptic currents decayed with " + parameter.apply("tau_plas");
     String hidden = units.hiddenCount() + " of the neurons were hidden neurons, which were not scored, and whose targets were random "
         + "mixtures of principal components of the training responses and of smooth noise";
     String weights = "all weights were initialised by ridge regression of the target currents";
-    return new Description(inputs, units.hiddenCount() > 0 ? hidden : "", "recorded neuron", weights, "");
+    String targets = Description.psthTargets("recorded neuron", design, parameter, denoised);
+    return new Description(inputs, units.hiddenCount() > 0 ? hidden : "", targets, weights, "");
   }
 
   @Override

@@ -10,17 +10,16 @@ import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
-import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecurrentParameters;
 import io.entrain.fit.rates.RatesToLearn;
 import io.entrain.training.TrialBatch;
-import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +56,6 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   /** Slower synapses could not pass on a stimulation in time, however slow the other responses are. */
   private static final double MAX_STIMULATED_DECAY_MS = 40;
 
-  /** Synapses delay the signals by about their decay time. */
-  private static final double SIGNAL_DECAY_MS = 15;
-
   @Override
   public String name() {
     return "tiled";
@@ -80,9 +76,7 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   public String parameters(NetworkRequest request) {
     RatesToLearn control = request.rates().undisturbed();
     double decayMs = RecurrentParameters.usualDecayMs(request);
-    if (request.signals() > 0) {
-      decayMs = SIGNAL_DECAY_MS;
-    } else if (request.couplings().isEmpty()) {
+    if (request.couplings().isEmpty()) {
       boolean stimulated = request.rates().tasks() > control.tasks();
       decayMs = requiredDecayMs(control).orElse(stimulated ? Math.min(decayMs, MAX_STIMULATED_DECAY_MS) : decayMs);
     }
@@ -104,8 +98,8 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   }
 
   @Override
-  public SignalCode signalInputs(SignalModel model) {
-    return model.copies();
+  public Optional<FitMethod> withSignals() {
+    return Optional.of(new TiledSignals(this));
   }
 
   @Override
@@ -145,15 +139,16 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   }
 
   @Override
-  public Description describe(FitDesign design, RecordedUnits units, String decay) {
+  public Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
     String inputs = signalsCondition
         ? "input neurons that fired in sequence throughout the trial signalled the time and the condition"
         : "the network had custom input neurons, which its parameter file describes";
+    String targets = Description.psthTargets("neuron", design, parameter, denoised);
     if (!design.start().regression()) {
-      return Description.ofInputs(inputs);
+      return Description.of(inputs, targets);
     }
     return new Description(
-        inputs, "", "neuron", "input weights were initialised by ridge regression of the target currents",
+        inputs, "", targets, "input weights were initialised by ridge regression of the target currents",
         "the regression gives most of such a fit, which predicts mean responses about as well as the PSTH that it learns, not better");
   }
 

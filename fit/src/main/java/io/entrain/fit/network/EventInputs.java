@@ -65,9 +65,6 @@ public final class EventInputs {
 
   private static final double CUE_PENALTY = 0.6;
 
-  /** The same with signals. Training sees only a few trials, and must not undo what the regression has learned from hundreds. */
-  private static final double SIGNAL_PENALTY = 10_000;
-
   private static final int TONIC_NEURONS = 4;
   /** Neurons that respond to a cue, for each task. The more there are, the less their single spikes matter. */
   private static final int CUE_NEURONS = 80;
@@ -103,8 +100,12 @@ public final class EventInputs {
 
   /** Adds tiled inputs to a parameter file. {@code decayMs}: the time constant of the plastic current. */
   public static String addTiled(String parameters, NetworkRequest request, double decayMs) {
+    return addTiled(parameters, request, decayMs, TILED_PENALTY);
+  }
+
+  /** Adds tiled inputs whose weights have this penalty, as a multiple of the mean of r'r. */
+  public static String addTiled(String parameters, NetworkRequest request, double decayMs, double penalty) {
     EventInputs inputs = new EventInputs(request, timeMs -> timeMs >= request.rates().rowMs(), decayMs);
-    double penalty = request.signals() > 0 ? SIGNAL_PENALTY : TILED_PENALTY;
     return inputs.addTo(parameters, new Kind("tiled", inputs.tiles(inputs.widths), "stim_off", "0 Hz", penalty, NO_STIMULUS));
   }
 

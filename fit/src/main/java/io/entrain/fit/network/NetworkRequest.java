@@ -43,6 +43,10 @@ public record NetworkRequest(
     return new NetworkRequest(rates, Optional.empty(), OptionalInt.empty(), null, DesignOverrides.NONE);
   }
 
+  public NetworkRequest withSignals(int inputNeurons) {
+    return new NetworkRequest(rates, couplings, excitatory, hidden, settings, inputNeurons);
+  }
+
   public NetworkRequest with(SessionCouplings estimated) {
     return new NetworkRequest(rates, Optional.of(estimated), excitatory, hidden, settings, signals);
   }

@@ -44,6 +44,15 @@ public final class RecurrentParameters {
 
   /** The parameter file of a network without input neurons. {@code decayMs}: the time constant of its synapses. */
   public static String text(NetworkRequest request, FitDesign design, double decayMs) {
+    return text(request, design, decayMs, true);
+  }
+
+  /** The parameter file of a network that has neither input neurons nor recurrent synapses yet. */
+  public static String unconnected(NetworkRequest request, FitDesign design, double decayMs) {
+    return text(request, design, decayMs, false);
+  }
+
+  private static String text(NetworkRequest request, FitDesign design, double decayMs, boolean connected) {
     RatesToLearn rates = request.rates().undisturbed();
     int neurons = rates.neurons();
     if (neurons < 2) {
@@ -53,7 +62,7 @@ public final class RecurrentParameters {
     int excitatory = couplings.map(estimate -> (int) Arrays.stream(estimate.signs()).filter(sign -> sign >= 0).count())
         .orElse(request.excitatory().orElse(Math.ceilDiv(neurons, 2)));
     int sources = couplings.map(SessionCouplings::simultaneous).orElse(neurons);
-    int maxInputs = request.signals() > 0 ? 0 : couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
+    int maxInputs = !connected ? 0 : couplings.isPresent() || sources <= MAX_FULLY_CONNECTED ? sources : MAX_INPUTS;
     int fromExcitatory = Math.min(excitatory, maxInputs);
     int fromInhibitory = Math.min(neurons - excitatory, maxInputs);
     Map<String, String> values = new LinkedHashMap<>();

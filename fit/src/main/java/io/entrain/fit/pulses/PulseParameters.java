@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
@@ -33,7 +34,7 @@ public final class PulseParameters {
   /** The time constant of the synapses, as a multiple of that of the responses. */
   private static final double RELATIVE_DECAY = 1.5;
 
-  private static final int USUAL_HIDDEN = 512;
+  public static final int USUAL_HIDDEN = 512;
   private static final int MAX_DEFAULT_HIDDEN = 2048;
   /** A network passes through a new state in each time constant of each condition. */
   private static final double HIDDEN_PER_STATE = 4;
@@ -44,38 +45,47 @@ public final class PulseParameters {
   /** Conditions on a line or a circle, such as contrasts or directions, have this number of neighbours. */
   private static final int NEIGHBOURS = 2;
 
-  /** The penalty of a network that learns signals, which does not depend on the number of conditions. */
-  private static final double SIGNAL_PENALTY = 0.015;
+  private static final double LEAD_IN_MS = 20;
 
-  /** Slower synapses predict signals no better, and would themselves keep much of the history that recurrence is to hold. */
-  private static final double SIGNAL_DECAY_MS = 70;
+  /**
+   * What a method chooses of the parameters.
+   *
+   * @param sources the number of recorded neurons with outgoing synapses
+   * @param jitter the argument of that name of {@link EventPulses}
+   * @param mixtures the pairs of conditions whose pulses are mixed in training
+   */
+  public record Choices(int hidden, int sources, double decayMs, double leadInMs, String jitter, double penalty, String mixtures) {}
 
   private PulseParameters() {}
 
+  /** The parameter file of a network that learns trial averages. */
   public static String text(NetworkRequest request, FitDesign design) {
     RatesToLearn rates = request.rates().undisturbed();
-    Integer hidden = request.hidden();
+    double decayMs = Math.min(MAX_DECAY_MS, Math.rint(RELATIVE_DECAY * RecurrentParameters.timescaleMs(rates)));
+    double totalMs = rates.tasks() * rates.rows() * rates.rowMs();
+    int hidden = Objects.requireNonNullElseGet(request.hidden(), () -> defaultHidden(rates.neurons(), totalMs, decayMs));
+    double penalty = design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs;
+    String mixtures = mixtures(rates.table().firstConditions(rates.tasks()));
+    return text(request, new Choices(hidden, Math.min(MAX_SOURCES, rates.neurons()), decayMs, LEAD_IN_MS, "0.6", penalty, mixtures));
+  }
+
+  public static String text(NetworkRequest request, Choices choices) {
+    RatesToLearn rates = request.rates().undisturbed();
     double timescaleMs = RecurrentParameters.timescaleMs(rates);
-    boolean signals = request.signals() > 0;
-    double decayMs = signals ? SIGNAL_DECAY_MS : Math.min(MAX_DECAY_MS, Math.rint(RELATIVE_DECAY * timescaleMs));
     List<Event> events = EventInputs.events(rates, timeMs -> Math.rint(timeMs) > 0);
     Map<String, String> values = EventInputs.placeholders(events, EventPulses.ARGUMENTS);
     values.put("recorded", String.valueOf(rates.neurons()));
-    if (hidden == null) {
-      hidden = signals ? USUAL_HIDDEN : defaultHidden(rates.neurons(), rates.tasks() * rates.rows() * rates.rowMs(), decayMs);
-    }
-    values.put("hidden", String.valueOf(hidden));
-    values.put("sources", String.valueOf(signals ? 0 : Math.min(MAX_SOURCES, rates.neurons())));
+    values.put("hidden", String.valueOf(choices.hidden));
+    values.put("sources", String.valueOf(choices.sources));
     values.put("every", request.inputInterval());
-    values.put("lead", signals ? "60 ms" : "20 ms");
-    values.put("jitter", signals ? "0" : "0.6");
+    values.put("lead", ParameterTexts.ms(choices.leadInMs));
+    values.put("jitter", choices.jitter);
     values.put("duration", ParameterTexts.ms(rates.rows() * rates.rowMs()));
     values.put("bin", ParameterTexts.ms(rates.rowMs()));
-    values.put("decay", ParameterTexts.ms(decayMs));
+    values.put("decay", ParameterTexts.ms(choices.decayMs));
     values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList()) + request.signals()));
-    double penalty = signals ? SIGNAL_PENALTY : design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs;
-    values.put("penalty", ParameterTexts.rounded(penalty, 2));
-    values.put("mixtures", signals ? "" : mixtures(rates.table().firstConditions(rates.tasks())));
+    values.put("penalty", ParameterTexts.rounded(choices.penalty, 2));
+    values.put("mixtures", choices.mixtures);
     values.put("external", "0");
     ExperimentConfig config =
         ConfigLoader.parse("seed = 1\n" + ConfigTemplate.PULSES.text(values) + request.signalsText(), Path.of("")).experiment();

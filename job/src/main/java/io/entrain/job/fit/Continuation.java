@@ -12,10 +12,10 @@ import io.entrain.files.Json;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
-import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitChoices;
 import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.Provenance;
@@ -131,7 +131,8 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     if (recorded != null) {
       Inputs inputs = RecordedNetwork.inputs(ConfigLoader.inspect(network).experiment());
       FitSpec now = chosen ? spec : spec.withInputs(inputs);
-      Map<String, String> after = fixedOptions(TrialSignals.areIn(recording.session()) ? now.forSignals(wanted) : now);
+      FitMethod method = method(inputs);
+      Map<String, String> after = fixedOptions(now.resolvedFor(method));
       fixedOptions(recorded.withInputs(inputs)).forEach((name, before) -> {
         if (!Set.of("fold", "hidden", "variability").contains(name)) {
           addDifference(name, before, after.get(name), differences);
@@ -140,9 +141,7 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
       if (chosen && spec.hidden == null) {
         addDifference("hidden", recorded.hidden, null, differences);
       }
-      if (!TrialSignals.areIn(recording.session())) {
-        addDifference("variability", recorded.withInputs(inputs).hasVariability(), spec.withInputs(inputs).hasVariability(), differences);
-      }
+      addDifference("variability", method.hasTrialCurrents(recorded.variability), method.hasTrialCurrents(spec.variability), differences);
       addLoops(recorded.loops, plan.isPresent() ? plan.get().spec().loops : recorded.loops, differences);
     }
     if (differences.isEmpty()) {
@@ -181,9 +180,14 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     if (requested != inputs) {
       throw refusal("`inputs` " + requested.text(), "has the parameters for this value: " + inputs.text());
     }
-    given.requireSuitableFor(inputs);
+    given.requireSuitableFor(method(inputs));
     requireHidden(given, config, work.directory());
     return inputs;
+  }
+
+  /** The method that learns the recording with these inputs. */
+  FitMethod method(Inputs inputs) {
+    return RecordedNetwork.method(inputs).forRecording(recording.session());
   }
 
   /** Refuses a number of hidden neurons that these parameters do not have. */

@@ -33,7 +33,6 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.TrialEvents;
 import io.entrain.request.CrossValidateRequest;
-import io.entrain.request.FitChoices;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.result.Document;
@@ -230,7 +229,7 @@ public final class CrossValidationJob {
     Optional<CrossValidationPlan> continued = earlier.filter(_ -> request.recording == null);
     FitSpec given = request.spec().over(continued.map(CrossValidationPlan::spec).orElse(new FitSpec()));
     if (!hasParameters()) {
-      request.spec().requireSuitableFor(Objects.requireNonNullElse(given.inputs, RecordedNetwork.Inputs.parse(FitChoices.DEFAULT_INPUTS)));
+      request.spec().requireSuitableFor(RecordedNetwork.method(given.inputs).forRecording(session));
     }
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED));
     int seeds = Objects.requireNonNullElse(request.seeds, continued.map(CrossValidationPlan::seeds).orElse(1));

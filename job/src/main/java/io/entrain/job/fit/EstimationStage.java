@@ -24,7 +24,6 @@ import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecordedCouplings;
 import io.entrain.fit.network.TypeContradictions;
 import io.entrain.fit.rates.EstimatedRates;
-import io.entrain.fit.signals.SignalStart;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.InitJob;
 import io.entrain.job.OptionNames;
@@ -32,7 +31,6 @@ import io.entrain.job.Reporter;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.recordings.TrialEvents;
-import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitSpec;
 import io.entrain.request.InitSources;
 import io.entrain.result.provenance.Provenance;
@@ -68,9 +66,9 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     String denoising = rates.denoise(reporter).orElse("none");
     rates.rareConditions().ifPresent(note -> reporter.warn(Warning.Kind.RECORDING, note));
     AlignmentCheck alignment =
-        spec.events.isEmpty() && !hasSignals() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
+        spec.events.isEmpty() && method().learnsMeanResponses() ? AlignmentCheck.of(recording, rates.sessionEvents()) : AlignmentCheck.NONE;
     CouplingOutcome.Listener listener = (outcome, message) -> {
-      if (!hasSignals()) { // such a network has no synapses between recorded units
+      if (method().connectsRecordedUnits()) {
         plan.addOutcome(outcome);
         reporter.warn(Warning.Kind.COUPLINGS, message);
       }
@@ -99,11 +97,8 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
 
   private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
     GivenSettings settings = plan.spec().settings();
-    FitMethod method = RecordedNetwork.method(plan.spec().inputs);
-    int signals = hasSignals() ? method.signalInputs(reporter.during("fitting the GLM", estimates::signals)).size() : 0;
-    NetworkRequest request =
-        new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides(), signals);
-    List<String> networks = method.candidates(request, new CouplingSearch(couplings, settings, directory));
+    NetworkRequest request = new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides());
+    List<String> networks = method().candidates(request, new CouplingSearch(couplings, settings, directory), estimates, reporter);
     List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
     writeParameters(candidates.getFirst());
     if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
@@ -116,19 +111,13 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     Integer loops = plan.spec().loops;
     int conditions = recording.session().undisturbedTasks();
     OptionalInt loopsPerTask = loops == null ? OptionalInt.empty() : OptionalInt.of(Math.ceilDiv(loops, conditions));
-    FitMethod method = FitMethod.of(config);
-    FitDesign design = method.design(NetworkTraits.of(config, coupled, rates.stimulations()), loopsPerTask, plan.overrides());
-    if (hasSignals()) {
-      SignalStart.requireSuitable(config, method.signalInputs(estimates.signals()));
-      return design.forSignals(Math.ceilDiv(method.signalLoops(), conditions));
-    }
-    // Training would mix stimulated conditions into their controls. If weights can be set and kept like couplings, it is not needed.
-    boolean keepsWeights = !coupled && design.start().stimulations() && method.couplingTauMs(config, rates.neurons()).isPresent();
-    return keepsWeights ? design(config, true, rates).withoutCouplings() : design;
+    return FitMethod.of(config).forRecording(recording.session())
+        .designOfFit(config, NetworkTraits.of(config, coupled, rates.stimulations()), estimates, loopsPerTask, plan.overrides());
   }
 
-  private boolean hasSignals() {
-    return TrialSignals.areIn(recording.session());
+  /** The method that the options of the fit ask for. */
+  private FitMethod method() {
+    return RecordedNetwork.method(plan.spec().inputs).forRecording(recording.session());
   }
 
   private record Draft(InitJob.Result result, FitDesign design) {}

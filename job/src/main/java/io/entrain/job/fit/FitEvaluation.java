@@ -16,7 +16,6 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.TypeContradictions;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.hdf5.Hdf5File;
-import io.entrain.input.SignalNeurons;
 import io.entrain.job.AblationStep;
 import io.entrain.job.Checkpoints;
 import io.entrain.job.CompareJob;
@@ -152,20 +151,20 @@ record FitEvaluation(
     Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
-    boolean hasSignals = SignalNeurons.of(network.config()).exist();
-    Optional<FitVerdict> verdict = comparison.filter(_ -> !hasSignals) // its rules are about mean responses
+    FitMethod method = FitMethod.of(network.config());
+    Optional<FitVerdict> verdict = comparison.filter(_ -> method.learnsMeanResponses())
         .filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
-        .map(compared -> verdict(compared, FitMethod.of(network.config()), alignment));
+        .map(compared -> verdict(compared, method, alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
     Optional<VarianceShare> score = comparison.map(compared -> compared.results().score());
     Path summary = directory.path().resolve(ProvenanceFile.FIT_SUMMARY);
-    Optional<Ablation> ablation = hasSignals
+    Optional<Ablation> ablation = !method.learnsMeanResponses()
         ? Optional.empty()
         : Ablation.read(summary).filter(_ -> repeated)
             .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
-    Optional<SignalScore> signals = hasSignals && prepared.scoredFold() > 0
+    Optional<SignalScore> signals = !method.learnsMeanResponses() && prepared.scoredFold() > 0
         ? SignalScore.read(summary).filter(_ -> repeated).or(() -> Optional.of(scoreSignals(prepared, loop)))
         : Optional.empty();
     boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();

@@ -10,13 +10,13 @@ import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitPlan.Stage;
-import io.entrain.recordings.TrialSignals;
 import io.entrain.request.FitChoices;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
@@ -114,9 +114,10 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
-    request.spec.requireSuitableFor(inputs);
+    FitMethod method = continuation.method(inputs);
+    request.spec.requireSuitableFor(method);
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
-    FitSpec spec = (TrialSignals.areIn(recording.session()) ? given.forSignals(request.spec) : given).withFold(fold).withInputs(inputs)
+    FitSpec spec = given.resolvedFor(method).withFold(fold).withInputs(inputs)
         .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
     DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
@@ -180,11 +181,9 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
         plan.addOutcome(outcome);
         warnings.add(new Warning(Warning.Kind.COUPLINGS, message));
       });
-      if (TrialSignals.areIn(recording.session())) {
-        stage.runWithSignals(estimates.of(fold, plan.spec()).signals());
-      } else {
-        stage.run(decided, fallback, variability, round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
-      }
+      stage.run(
+          decided, fallback, variability, () -> Optional.of(estimates.of(fold, plan.spec())),
+          round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
       reporter.report(new FitJob.Calibrated());

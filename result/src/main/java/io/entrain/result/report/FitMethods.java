@@ -5,10 +5,8 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
-import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
-import io.entrain.input.SignalNeurons;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.recordings.ConvertedRecording;
@@ -76,8 +74,8 @@ final class FitMethods {
     return VerdictsSection.fit(directory).hasNonNull("verdict");
   }
 
-  boolean hasSignals() {
-    return SignalNeurons.of(loaded.experiment()).exist();
+  FitMethod method() {
+    return FitMethod.of(loaded.experiment());
   }
 
   String scoredTrials() {
@@ -89,14 +87,12 @@ final class FitMethods {
   List<String> training() {
     ExperimentConfig config = loaded.experiment();
     boolean coupled = stored.keepsCouplings();
-    boolean calibrated = stored.design().pilot().correction() == FitDesign.Correction.ITERATED;
     RecordedUnits units = RecordedUnits.of(config);
-    FitMethod.Description method = FitMethod.of(config).describe(stored.design(), units, parameter("tau_plas"));
+    FitMethod.Description method = method().describe(stored.design(), units, this::parameter, isDenoised());
     Optional<String> imaging = NeuronAttributes.imaging(directory);
     List<Stimulation> stimulations = ExperimentFiles.stimulations(directory);
     List<String> predicted = stimulations.stream().filter(stimulation -> !stimulation.learned()).map(Stimulation::name).distinct().toList();
     List<String> driven = stimulations.stream().filter(each -> each.current().isPresent()).map(Stimulation::name).distinct().toList();
-    boolean signals = hasSignals();
     String model = parameter("cell_model");
     String cell = switch (model) {
       case "lif" -> "leaky integrate-and-fire neurons";
@@ -114,17 +110,12 @@ final class FitMethods {
         recording(),
         when(isPooled(), "the units of several sessions were pooled"),
         imaging.orElse(""),
-        signals ? "" : method.inputs(),
+        method.inputs(),
         method.hiddenNeurons(),
-        signals
-            ? signals(units)
-            : "the target current of each " + method.targetedNeuron() + " was computed from " + (isDenoised() ? "the denoised" : "the")
-                + " peri-stimulus time histogram "
-                + "(PSTH) of its training trials, in bins of " + parameter("learn_every")
-                + when(calibrated, ", and corrected for the errors of pilot runs"),
+        method.targets(),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
-            : when(!signals, withoutCouplings()),
+            : when(method().connectsRecordedUnits(), withoutCouplings()),
         when(coupled && had(CouplingOutcome.NOT_DETERMINED), "sessions that did not determine couplings got none"),
         when(coupled && had(CouplingOutcome.WEAKENED), "couplings in feedback loops were weakened, to limit the loop gain"),
         when(coupled && had(CouplingOutcome.SOME_REMOVED), "some couplings were removed, because a pilot run missed the PSTHs with them"),
@@ -142,17 +133,9 @@ final class FitMethods {
         when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
         "the weights were then trained by recursive least squares (Arthur et al., 2023)"
             + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
-        when(!signals, method.caveat()),
+        method.caveat(),
         "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
-  }
-
-  private String signals(RecordedUnits units) {
-    boolean pulses = FitMethod.of(loaded.experiment()).generatesActivity();
-    return "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its signals; "
-        + "the network received " + (pulses ? "pulses and the present values" : "the time, the condition and shifted copies")
-        + " of the signals, and the recorded neurons had no outgoing synapses"
-        + when(units.hiddenCount() == 0, ", so that the network was the GLM in spikes");
   }
 
   private boolean isPooled() {
@@ -172,7 +155,7 @@ final class FitMethods {
   }
 
   String scoredBins() {
-    return ResultInputs.binMsOfComparison(directory).filter(_ -> !hasSignals())
+    return ResultInputs.binMsOfComparison(directory).filter(_ -> method().learnsMeanResponses())
         .map(binMs -> "the score was computed in bins of " + binMs + " ms").orElse("");
   }
 

@@ -69,7 +69,7 @@ final class MethodsParagraph {
       return "no trials were held out, so the scores are not cross-validated";
     }
     long folds = fits.stream().map(FitMethods::heldOutFold).distinct().count();
-    if (fits.getFirst().hasSignals()) {
+    if (!fits.getFirst().method().learnsMeanResponses()) {
       return "we scored the held-out single trials of " + Words.counted((int) folds, "fold") + " in bits per spike, in the bins of the "
           + "recording and with the rates that the simulated currents implied, beside the GLM and the PSTH";
     }

@@ -1,0 +1,182 @@
+package io.entrain.fit.method;
+
+import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.fit.calibration.Calibration;
+import io.entrain.fit.calibration.Draft;
+import io.entrain.fit.calibration.SharedSteps;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.design.NetworkTraits;
+import io.entrain.fit.glm.SignalModel;
+import io.entrain.fit.network.Estimates;
+import io.entrain.fit.network.NetworkRequest;
+import io.entrain.fit.signals.SignalStart;
+import io.entrain.input.SignalNeurons;
+import io.entrain.recordings.TrialSignals;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.SignalCode;
+import io.entrain.training.metrics.RecordedUnits;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fit of a recording with signals. A GLM gives the rates of each training trial, and a regression gives the weights that reproduce
+ * them. The recorded neurons have no outgoing synapses, and the network has neither trial currents nor pilot runs.
+ */
+sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
+  /** The method for trial averages that has the same inputs for the time and the condition. */
+  FitMethod ofAverages();
+
+  /** What the input neurons get of the signals of each trial. */
+  SignalCode code(SignalModel model);
+
+  /** The parameter file for a request that has the input neurons of {@link #code}. */
+  String parameters(NetworkRequest request, SignalModel model);
+
+  /** The number of training loops of all conditions together. */
+  int loops();
+
+  /** What the network receives, for the methods paragraph. The words "of the signals" follow. */
+  String received();
+
+  @Override
+  default String name() {
+    return ofAverages().name();
+  }
+
+  @Override
+  default boolean recognises(ExperimentConfig config) {
+    return ofAverages().recognises(config) && SignalNeurons.of(config).exist();
+  }
+
+  @Override
+  default Optional<FitMethod> withSignals() {
+    return Optional.of(this);
+  }
+
+  @Override
+  default void requireSupported(Options options) {
+    refuse(options.couplings(), "couplings");
+    refuse(options.trialCurrents(), "variability");
+    refuse(options.cellTypes(), "excitatory");
+    ofAverages().requireSupported(options);
+  }
+
+  private static void refuse(boolean given, String option) {
+    if (given) {
+      throw new ConfigException(
+          "`" + option + "`: a network that learns signals has no couplings, trial currents or cell types; leave this out, or convert the "
+              + "recording without `signals`");
+    }
+  }
+
+  @Override
+  default void requireSupported(ExperimentConfig config) {
+    ofAverages().requireSupported(config);
+  }
+
+  @Override
+  default void requireSupportedSources(List<String> given) {
+    ofAverages().requireSupportedSources(given);
+  }
+
+  /** Without a GLM, no input neuron follows a signal. */
+  @Override
+  default String parameters(NetworkRequest request) {
+    return ofAverages().parameters(request);
+  }
+
+  @Override
+  default List<String> candidates(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
+    progress.advanced("fitting the GLM", 0, 1);
+    SignalModel model = estimates.signals();
+    return List.of(parameters(request.withSignals(code(model).size()), model));
+  }
+
+  @Override
+  default FitDesign.Choices choices(NetworkTraits network, DesignOverrides settings) {
+    return ofAverages().choices(network, settings);
+  }
+
+  @Override
+  default FitDesign designOfFit(
+      ExperimentConfig config, NetworkTraits network, Estimates estimates, OptionalInt loopsPerTask, DesignOverrides settings) {
+    SignalStart.requireSuitable(config, code(estimates.signals()));
+    int conditions = estimates.training().description().undisturbedTasks();
+    return design(network, loopsPerTask, settings).withoutPilotRuns(Math.ceilDiv(loops(), conditions));
+  }
+
+  @Override
+  default Optional<Experiment> withoutCalibration(Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, ProgressListener progress) {
+    SignalModel model = learned.get().filter(estimates -> TrialSignals.areIn(estimates.training().description()))
+        .orElseThrow(() -> new ConfigException("feedforward_rates.args.signals: needs a converted recording with signals")).signals();
+    progress.advanced("targets of single trials", 0, 1);
+    return Optional.of(SignalStart.complete(draft.get(), model, code(model)));
+  }
+
+  @Override
+  default Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
+    throw new IllegalStateException("a network that learns signals has no pilot runs");
+  }
+
+  @Override
+  default Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
+    Description averages = ofAverages().describe(design, units, parameter, denoised);
+    String targets = "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its "
+        + "signals; the network received " + received() + " of the signals, and the recorded neurons had no outgoing synapses"
+        + (units.hiddenCount() == 0 ? ", so that the network was the GLM in spikes" : "");
+    return new Description("", averages.hiddenNeurons(), targets, averages.initialWeights(), "");
+  }
+
+  @Override
+  default Optional<String> adviceBelowBaseline() {
+    return ofAverages().adviceBelowBaseline();
+  }
+
+  @Override
+  default boolean hasTrialCurrents(@Nullable Boolean requested) {
+    return false;
+  }
+
+  @Override
+  default boolean learnsMeanResponses() {
+    return false;
+  }
+
+  @Override
+  default boolean connectsRecordedUnits() {
+    return false;
+  }
+
+  @Override
+  default boolean signalsCondition() {
+    return ofAverages().signalsCondition();
+  }
+
+  @Override
+  default boolean generatesActivity() {
+    return ofAverages().generatesActivity();
+  }
+
+  @Override
+  default boolean hasHiddenPopulation() {
+    return ofAverages().hasHiddenPopulation();
+  }
+
+  @Override
+  default Optional<String> whyNoCouplings() {
+    return Optional.of("with signals, it learns the rates of a GLM, without couplings, and many other networks would generate them");
+  }
+
+  @Override
+  default Optional<String> whyNoInputChanges() {
+    return Optional.of("this network follows the signals of each trial; give it other `signals`");
+  }
+}
