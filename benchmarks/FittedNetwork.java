@@ -5,12 +5,13 @@ import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.engine.simulation.WeightDigest;
 import io.entrain.network.NeuronRange;
+import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,26 +30,31 @@ final class FittedNetwork {
   public static void main(String[] args) {
     Path directory = Path.of(args[0]);
     Experiment experiment = Experiment.read(ExperimentDirectory.open(directory));
-    LocalNetworkPart frozen = TestedNetwork.create(Backend.processors(), experiment.model());
-    TestedNetwork.load(directory, experiment, null, frozen, System.err::println);
-    System.out.printf(Locale.ROOT, "trial with frozen weights: %.2f ms%n", medianMs(experiment, frozen, TrialKind.TEST, TRIALS));
+    TestedNetwork frozen = TestedNetwork.open(LocalExperiment.open(directory, Backend.processors()), null, 1, System.err::println);
+    int tasks = experiment.tasks().size();
+    List<Double> trialsMs = frozen.results(TrialBatch.of("benchmark", false, TRIALS / tasks, tasks), (_, trial) -> 1000 * trial.seconds());
+    System.out.printf(Locale.ROOT, "trial with frozen weights: %.2f ms%n", lateMedian(trialsMs));
     for (String threads : List.of(args).subList(1, args.length)) {
       List<NeuronRange> partitions = new NeuronRange(0, experiment.model().neurons()).split(Integer.parseInt(threads));
       LocalNetworkPart network = LocalNetworkPart.forTraining(Backend.processors(), experiment.model(), partitions, null);
-      double ms = medianMs(experiment, network, TrialKind.TRAINING, LOOPS);
+      double ms = lateMedian(loopsMs(experiment, network));
       System.out.printf(Locale.ROOT, "training loop, threads %s: %.1f ms, digest %x%n", threads, ms, WeightDigest.of(network.learned()));
     }
   }
 
-  /** The median over the second half of the trials. */
-  private static double medianMs(Experiment experiment, LocalNetworkPart network, TrialKind kind, int trials) {
-    TrialBatch batch = TrialBatch.of("benchmark", false, trials, experiment.tasks().size());
-    double[] timesMs = new double[trials];
-    for (int trial = 0; trial < trials; trial++) {
+  private static List<Double> loopsMs(Experiment experiment, LocalNetworkPart network) {
+    TrialBatch batch = TrialBatch.of("benchmark", false, LOOPS, experiment.tasks().size());
+    List<Double> timesMs = new ArrayList<>();
+    for (int loop = 0; loop < LOOPS; loop++) {
       long begin = System.nanoTime();
-      network.run(kind, batch.inputs(experiment, trial), TrialObserver.NONE);
-      timesMs[trial] = (System.nanoTime() - begin) / 1e6;
+      network.run(TrialKind.TRAINING, batch.inputs(experiment, loop), TrialObserver.NONE);
+      timesMs.add((System.nanoTime() - begin) / 1e6);
     }
-    return Quantiles.of(Arrays.copyOfRange(timesMs, trials / 2, trials)).median();
+    return timesMs;
+  }
+
+  /** The median over the second half of the times. */
+  private static double lateMedian(List<Double> times) {
+    return Quantiles.of(times.stream().skip(times.size() / 2).mapToDouble(Double::doubleValue).toArray()).median();
   }
 }

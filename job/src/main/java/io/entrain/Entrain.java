@@ -376,7 +376,7 @@ public final class Entrain {
   private Weights weights(RestorePoint checkpoint) {
     Experiment read = Experiment.read(experiment().directory());
     LearnedReader.Restored restored = learned().restore(read, checkpoint);
-    return new Weights(restored.loop(), restored.synapses(read));
+    return new Weights(restored.loop(), restored.synapses());
   }
 
   /** As {@link #analyse(AnalysisOptions)}, in {@value AnalysisOptions#DEFAULT_TRIALS} trials of each task. */

@@ -5,6 +5,7 @@ import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.learning.InputPenalties;
 import io.entrain.engine.learning.LearnedRows;
+import io.entrain.engine.learning.TableWeights;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.Backend;
@@ -42,31 +43,20 @@ public final class LearnedReader {
   }
 
   /**
-   * A network with the weights of a checkpoint.
+   * The plastic synapses with the weights of a checkpoint.
    *
-   * @param loop the loop after which it had them; 0: before training
+   * @param loop the loop after which the network had them; 0: before training
    */
-  public record Restored(int loop, LocalNetworkPart network) {
-    /** The plastic synapses of the experiment, with a copy of these weights. */
-    public SynapseTable synapses(Experiment experiment) {
-      SynapseTable synapses = experiment.model().plasticSynapses();
-      LearnedRows learned = network.learned().weights();
-      RealArray weights = RealArray.allocate(learned.precision(), synapses.synapses());
-      for (int neuron = 0; neuron < synapses.rows().size(); neuron++) {
-        learned.copy(neuron, weights, synapses.begin(neuron));
-      }
-      return new SynapseTable(synapses.rows(), synapses.offsets(), synapses.partners(), weights);
-    }
-  }
+  public record Restored(int loop, SynapseTable synapses) {}
 
   /** What recursive least squares keeps for a neuron with these plastic inputs: the lower triangle of P, or a history of spike traces. */
   public record GainState(int[] inputs, double[] values) {}
 
-  /** Creates a network for one thread with the weights of a checkpoint. {@code experiment} must be complete. */
+  /** Reads the weights of a checkpoint. {@code experiment} must be complete. */
   public Restored restore(Experiment experiment, RestorePoint point) {
-    LocalNetworkPart network = TestedNetwork.create(Backend.processors(), experiment.model());
-    int loop = untrained(point) ? 0 : TestedNetwork.load(directory.path(), experiment, point, network, warnings).loop();
-    return new Restored(loop, network);
+    TableWeights weights = TableWeights.copyOf(experiment.model().plasticSynapses());
+    int loop = untrained(point) ? 0 : TestedNetwork.load(directory.path(), experiment, point, weights, warnings).loop();
+    return new Restored(loop, weights.table());
   }
 
   /**

@@ -2,7 +2,7 @@ package io.entrain.analysis;
 
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.simulation.NetworkModel;
-import io.entrain.training.experiment.SparseRates;
+import io.entrain.input.SparseRates;
 import io.entrain.training.metrics.ResponseSums;
 import java.util.Arrays;
 

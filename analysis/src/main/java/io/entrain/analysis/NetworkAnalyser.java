@@ -8,14 +8,12 @@ import io.entrain.engine.learning.Sharing;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.NetworkModel;
-import io.entrain.engine.simulation.TrialKind;
 import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
-import io.entrain.training.ParallelTrials;
+import io.entrain.training.TestRunner;
+import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
-import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.HiddenNeurons;
@@ -44,43 +42,44 @@ public final class NetworkAnalyser {
   private static final String TRAINED = "trained";
 
   private final ExperimentDirectory directory;
-  private final Experiment complete;
+  private final TestedNetwork network;
   /** Without the tasks in which neurons were stimulated. */
   private final Experiment experiment;
   private final RecordedUnits units;
   private final LearnedReader learned;
   private final ProgressListener progress;
 
-  public NetworkAnalyser(ExperimentDirectory directory, ProgressListener progress) {
+  /** {@code network}: that of the directory, read completely. */
+  public NetworkAnalyser(ExperimentDirectory directory, TestedNetwork network, ProgressListener progress) {
     this.directory = directory;
+    this.network = network;
     this.progress = progress;
-    complete = Experiment.read(directory);
-    experiment = complete.undisturbed();
+    experiment = network.experiment().undisturbed();
     units = RecordedUnits.of(experiment.config());
     learned = new LearnedReader(directory, progress::warn);
   }
 
   /** {@code groups}: column of {@code neurons.csv} that names the groups between which currents flow. */
-  public NetworkAnalysis analyse(RestorePoint checkpoint, int trials, String groups, int threads) {
-    LearnedReader.Restored restored = learned.restore(complete, checkpoint);
-    SynapseTable plastic = restored.synapses(experiment);
-    List<MeanActivity[]> halves = run(restored.network(), trials, threads);
+  public NetworkAnalysis analyse(int trials, String groups) {
+    int loop = network.weightsId().loop();
+    SynapseTable plastic = network.weights().table();
+    List<MeanActivity[]> halves = run(trials);
     progress.advanced("analysis", 0, 1);
     List<MeanActivity> activity = halves.stream().map(half -> half[0].mean(half[1])).toList();
     double[] rates = meanRates(activity);
     PopulationConfig population = experiment.config().population();
     TargetShapes targets = TargetShapes.of(experiment.tasks().stream().map(TaskTables::targets).toList()).withoutHidden(units);
     long seed = experiment.config().seed();
-    InputBalance balance = InputBalance.of(experiment.model(), restored.network().learned().weights(), rates);
+    InputBalance balance = InputBalance.of(experiment.model(), network.weights(), rates);
     WeightMatrix matrix = new WeightMatrix(experiment.model().staticSynapses(), plastic);
     Map<String, List<Integer>> populations = populations();
     List<NeuronTable> recorded = populations.isEmpty() ? List.of() : directory.files().readRates();
     return new NetworkAnalysis(
-        restored.loop(),
+        loop,
         new NetworkAnalysis.Neurons(
             excitatory(population),
             IntStream.range(0, units.allNeurons()).map(neuron -> plastic.end(neuron) - plastic.begin(neuron)).toArray(),
-            balance.excitation(), balance.inhibition(), learned.fixedDirections(restored.loop()), inputDimensions(halves, plastic),
+            balance.excitation(), balance.inhibition(), learned.fixedDirections(loop), inputDimensions(halves, plastic),
             units.hiddenCount()),
         WeightSimilarity.of(plastic, targets, population::isExcitatory, rates, seed),
         WeightSimilarity.of(plastic, targets, neuron -> !population.isExcitatory(neuron), rates, seed),
@@ -164,18 +163,16 @@ public final class NetworkAnalyser {
   }
 
   /** Runs trials of all tasks. Returns the activity in each half of the trials, for each task. */
-  private List<MeanActivity[]> run(LocalNetworkPart network, int trials, int threads) {
+  private List<MeanActivity[]> run(int trials) {
     int tasks = experiment.tasks().size();
-    int total = Math.multiplyExact(trials, tasks);
     NetworkModel model = experiment.model();
     ResponseSums[][] spikes = new ResponseSums[tasks][2];
     Arrays.stream(spikes).forEach(halves -> Arrays.setAll(halves, _ -> ResponseSums.fromTheBeginning(model.time(), model.neurons())));
-    new ParallelTrials(network, Math.min(threads, total)).run(total, (part, trial) -> {
-      part.run(
-          TrialKind.TEST, TrialBatch.testInputs(complete, trial % tasks, trial / tasks),
-          spikes[trial % tasks][trial / tasks % 2].trial());
-      return trial + 1;
-    }, done -> progress.advanced("trials", done, total));
+    TrialBatch batch = TrialBatch.of(TestRunner.STREAM, false, trials, network.experiment().tasks().size()).ofFirstTasks(tasks);
+    network.run(batch, (index, trial) -> {
+      spikes[index % tasks][index / tasks % 2].add(trial.spikes());
+      return index;
+    }, (_, index) -> progress.advanced("trials", index + 1, batch.trials().size()));
     return IntStream.range(0, tasks).mapToObj(
         task -> Arrays.stream(spikes[task]).map(half -> MeanActivity.of(model, half, experiment.tasks().get(task).feedForwardRates()))
             .toArray(MeanActivity[]::new))

@@ -5,6 +5,7 @@ import io.entrain.attributes.NeuronRole;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.engine.simulation.Probes;
 import io.entrain.input.EventPulses;
 import io.entrain.training.PilotRun;
 import io.entrain.training.TestedNetwork;
@@ -55,11 +56,9 @@ public record AblatedTrials(TestedNetwork intact, AttributeTable neurons, double
       drive = new NeuronPerturbation(1, config.time().steps(), lost, new BitSet());
     }
     int conditions = experiment.undisturbed().tasks().size();
-    List<TrialBatch.Trial> undisturbed =
-        TrialBatch.of(STREAM, true, trials, experiment.tasks().size()).trials().stream().filter(trial -> trial.task() < conditions)
-            .toList();
     TestedNetwork ablated = intact.without(new SynapseCut(condition, new ChoosableNeurons(neurons, config.population()), tonicWeights));
-    TrialBatch batch = new TrialBatch(STREAM, true, undisturbed, drive, List.of());
+    TrialBatch batch = TrialBatch.of(STREAM, true, trials, experiment.tasks().size()).ofFirstTasks(conditions)
+        .with(new TrialBatch.Setting(drive, List.of(), Probes.SPIKES));
     return SpikeTrains.of(PilotRun.simulate(ablated, batch, "trials with cut synapses", progress), config);
   }
 }

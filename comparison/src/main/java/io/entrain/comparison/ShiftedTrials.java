@@ -3,6 +3,8 @@ package io.entrain.comparison;
 import io.entrain.comparison.RescaledPsths.Score;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.input.SparseRates;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PulseChanges;
 import io.entrain.recordings.RecordedTrials;
@@ -84,9 +86,9 @@ public record ShiftedTrials(
   private SpikeTrains simulate(String event, double laterMs) {
     Experiment controls = network.experiment().undisturbed();
     ExperimentConfig config = controls.config();
-    TrialBatch batch = new TrialBatch(
-        STREAM, false, TrialBatch.of(STREAM, false, trials, controls.tasks().size()).trials(), null,
-        PulseChanges.rates(controls, new InputChange.Shift(event, laterMs), learned));
+    List<SparseRates> rates = PulseChanges.rates(controls, new InputChange.Shift(event, laterMs), learned);
+    TrialBatch batch =
+        TrialBatch.of(STREAM, false, trials, controls.tasks().size()).with(new TrialBatch.Setting(null, rates, Probes.SPIKES));
     return ofUnits(SpikeTrains.of(PilotRun.simulate(network, batch, "trials with shifted events", progress), config));
   }
 

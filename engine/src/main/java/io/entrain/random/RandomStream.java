@@ -55,7 +55,7 @@ public final class RandomStream {
   }
 
   /** Key of Philox, different for each stream. */
-  long key() {
+  public long key() {
     return key;
   }
 

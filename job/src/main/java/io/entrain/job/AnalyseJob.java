@@ -11,6 +11,8 @@ import io.entrain.result.Document;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.provenance.StoredResult;
 import io.entrain.result.provenance.StoredResults;
+import io.entrain.training.LocalExperiment;
+import io.entrain.training.TestedNetwork;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -64,9 +66,7 @@ public final class AnalyseJob {
     List<Network> networks = new ArrayList<>();
     for (Path path : request.directories) {
       ExperimentDirectory directory = ExperimentDirectory.open(path);
-      NetworkAnalysis analysis = new NetworkAnalyser(directory, reporter).analyse(
-          Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore)), request.trials, request.groups,
-          reporter.context().threadsFor(directory.loaded().experiment()));
+      NetworkAnalysis analysis = analyse(directory, request, reporter);
       Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
       StoredNetwork stored = StoredNetwork.in(directory);
       List<Warning> warnings =
@@ -80,6 +80,17 @@ public final class AnalyseJob {
         ? List.of()
         : Agreement.of(networks.stream().map(Network::analysis).toList(), networks.stream().map(AnalyseJob::changedRates).toList());
     return new Result(networks, agreement, reporter.warnings());
+  }
+
+  private static NetworkAnalysis analyse(ExperimentDirectory directory, AnalyseRequest request, Reporter reporter) {
+    RestorePoint chosen = Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore));
+    RestorePoint wanted = chosen instanceof RestorePoint.Latest && Checkpoints.store(directory).highestLoop().isEmpty() ? null : chosen;
+    JobContext context = reporter.context();
+    return HardwareChoice.run(HardwareChoice.backend(context, directory, request.trials), backend -> {
+      TestedNetwork network = TestedNetwork
+          .open(new LocalExperiment(directory, backend), wanted, context.parallelism(), wanted == null ? _ -> {} : reporter::warn);
+      return new NetworkAnalyser(directory, network, reporter).analyse(request.trials, request.groups);
+    }, context);
   }
 
   /** The effects of the stored perturbations of the weights that were analysed. */

@@ -89,10 +89,10 @@ final class EffectReview {
       List<TrialBatch.Trial> trials = new ArrayList<>();
       for (int pair = 0; pair < Math.max(LEARNED_PAIRS, 2 * tasks.size()); pair++) {
         Stimulation stimulation = tasks.get(pair % tasks.size());
-        trials.add(new TrialBatch.Trial(pair, stimulation.task()));
-        trials.add(new TrialBatch.Trial(pair, stimulation.undisturbed()));
+        trials.add(new TrialBatch.Trial(pair, stimulation.task(), 0));
+        trials.add(new TrialBatch.Trial(pair, stimulation.undisturbed(), 0));
       }
-      TrialBatch batch = new TrialBatch("learned-stimulation", false, trials, null, List.of());
+      TrialBatch batch = TrialBatch.of("learned-stimulation", false, trials);
       return SpikeTrains.of(PilotRun.simulate(network, batch, "trials with the learned stimulation", reporter), stored.config());
     });
   }

@@ -60,7 +60,7 @@ public final class RewireJob {
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(original));
     LearnedReader.Restored learned = new LearnedReader(original, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(original, RestorePoint.ofOption(request.restore)));
-    Experiment changed = new Rewiring(experiment.withPlasticSynapses(learned.synapses(experiment))).with(plastic, fixed);
+    Experiment changed = new Rewiring(experiment.withPlasticSynapses(learned.synapses())).with(plastic, fixed);
     String origin = "the " + Words.network(learned.loop()) + " in " + request.original;
     if (!Rewiring.isStored(changed, request.directory)) {
       requireNew(request.directory);

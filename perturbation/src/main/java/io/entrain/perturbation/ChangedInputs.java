@@ -2,9 +2,9 @@ package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.input.SparseRates;
+import io.entrain.input.SparseRates.Row;
 import io.entrain.recordings.RecordedTrials;
-import io.entrain.training.experiment.SparseRates;
-import io.entrain.training.experiment.SparseRates.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

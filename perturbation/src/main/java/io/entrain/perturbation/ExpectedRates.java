@@ -1,10 +1,10 @@
 package io.entrain.perturbation;
 
 import io.entrain.config.TimeConfig;
+import io.entrain.input.SparseRates;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
-import io.entrain.training.experiment.SparseRates;
 import java.util.List;
 
 /**

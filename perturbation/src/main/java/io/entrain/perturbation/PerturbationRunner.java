@@ -6,8 +6,9 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.NeuronPerturbation;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.Probes;
 import io.entrain.files.Directories;
+import io.entrain.input.SparseRates;
 import io.entrain.perturbation.PerturbationResults.NeuronSet;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.recordings.SessionPart;
@@ -18,9 +19,7 @@ import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
-import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.SynapseCut;
-import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFile;
@@ -75,9 +74,8 @@ public final class PerturbationRunner {
 
   public PerturbationRunner(LocalExperiment opened, PerturbationOptions options, ProgressListener progress) {
     opened.directory().loaded().notes().forEach(progress::warn);
-    TestedNetwork stored = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
+    intact = TestedNetwork.open(opened, options.restorePoint(), options.threads(), progress::warn);
     IntracellularRecorder.Choice sampled = options.intracellular();
-    intact = sampled == null ? stored : stored.undivided();
     directory = opened.directory().path();
     destination = Objects.requireNonNullElse(options.folder(), directory);
     complete = intact.experiment();
@@ -320,23 +318,24 @@ public final class PerturbationRunner {
       TestedNetwork network, List<TimeBins> bins, int firstTrial, int count, Change change, @Nullable Spikes spikes) {
     int tasks = experiment.tasks().size();
     List<TrialBatch.Trial> trials = IntStream.range(0, count * tasks) // numbered as in a test without perturbation
-        .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks))
+        .mapToObj(index -> new TrialBatch.Trial((firstTrial + index / tasks) * complete.tasks().size() + index % tasks, index % tasks, 0))
         .toList();
     // The standard errors of effects need independent trials.
-    TrialBatch batch = new TrialBatch(TestRunner.stream(options.seed()), false, trials, change.neurons(), change.feedForwardRates());
-    CurrentMeter meter = network.meter(ResponseRecorder.currents(config.time(), bins));
-    return network.run(batch, meter, (index, inputs, simulation) -> {
+    IntracellularRecorder sampler = change.intracellular();
+    Probes probes = ResponseRecorder.probes(config.time(), bins).with(sampler == null ? Probes.Sampling.NONE : sampler.sampling());
+    TrialBatch batch = TrialBatch.of(TestRunner.stream(options.seed()), false, trials)
+        .with(new TrialBatch.Setting(change.neurons(), change.feedForwardRates(), spikes == null ? probes : probes.withInputSpikes()));
+    return network.results(batch, (index, trial) -> {
       int task = index % tasks;
-      ResponseRecorder recorder = new ResponseRecorder(config.time(), neurons, bins);
-      TrialObserver observer = spikes == null
-          ? _ -> recorder
-          : range -> recorder.and(spikes.log().observer(task * options.trials() + index / tasks).observe(range))
-              .and(spikes.totals().get(task).trial(inputs).observe(range));
-      IntracellularRecorder sampler = change.intracellular();
-      TestedNetwork.Outcome outcome = simulation
-          .apply(sampler == null ? observer : range -> observer.observe(range).and(sampler.observer(task, index / tasks).observe(range)));
+      if (spikes != null) {
+        spikes.log().add(task * options.trials() + index / tasks, trial.spikes());
+        spikes.totals().get(task).add(trial);
+      }
+      if (sampler != null) {
+        sampler.add(task, index / tasks, trial);
+      }
       progress.advanced("trials", done.incrementAndGet(), total);
-      return recorder.responses(outcome.currents());
-    }, _ -> {});
+      return new ResponseRecorder(config.time(), neurons, bins).responses(trial);
+    });
   }
 }

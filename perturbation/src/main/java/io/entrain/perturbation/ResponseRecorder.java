@@ -3,17 +3,17 @@ package io.entrain.perturbation;
 import io.entrain.attributes.Indices;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.SimulatedSpikes;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.perturbation.TimeBins.Period;
-import io.entrain.training.metrics.CurrentMeter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
 /** Records the response of a whole network in one trial, in one or several sets of bins. */
-final class ResponseRecorder implements SpikeObserver {
+final class ResponseRecorder {
   private final int stimOff;
   private final TimeBins[] binnings;
 
@@ -29,7 +29,7 @@ final class ResponseRecorder implements SpikeObserver {
   }
 
   /** What the responses need of the currents: their correlations with the targets in each period, for one set of bins after the other. */
-  static CurrentMeter.Request currents(TimeConfig time, List<TimeBins> binnings) {
+  static Probes probes(TimeConfig time, List<TimeBins> binnings) {
     RollingWindow window = RollingWindow.of(time);
     List<int[]> rows = new ArrayList<>();
     for (TimeBins bins : binnings) {
@@ -37,7 +37,7 @@ final class ResponseRecorder implements SpikeObserver {
         rows.add(Indices.where(window.rows(), row -> belongs(row, period, window, bins)));
       }
     }
-    return CurrentMeter.Request.ofPeriods(rows.toArray(int[][]::new));
+    return Probes.SPIKES.withCorrelations(rows.toArray(int[][]::new));
   }
 
   /** Whether a row of the target lies in a period. Rows before the perturbation whose window reaches into it belong to none. */
@@ -46,35 +46,32 @@ final class ResponseRecorder implements SpikeObserver {
     return bins.period(time) == period && (period != Period.BEFORE || bins.period(time + window.halfWidth()) == period);
   }
 
-  /** The response in each set of bins, after the trial. {@code currents}: what was measured for {@link #currents}. */
-  List<TrialResponse> responses(CurrentMeter.OfTrial currents) {
+  /** The response in each set of bins, in a trial with the {@link #probes}. */
+  List<TrialResponse> responses(SimulatedTrial trial) {
+    SimulatedSpikes spikes = trial.spikes();
+    for (int spike = spikes.firstAfter(stimOff); spike < spikes.size(); spike++) {
+      count(spikes.steps()[spike] - stimOff, spikes.neurons()[spike]);
+    }
     List<TrialResponse> responses = new ArrayList<>();
     int measured = 0;
     for (short[][] binned : counts) {
       Map<Period, double[]> correlations = new EnumMap<>(Period.class);
       for (Period period : Period.values()) {
-        correlations.put(period, currents.correlations()[measured++]);
+        correlations.put(period, trial.correlations()[measured++]);
       }
       responses.add(new TrialResponse(binned, correlations));
     }
     return responses;
   }
 
-  @Override
-  public void stepped(int step, RangeView view) {
-    int time = step - stimOff;
-    if (time <= 0 || view.spikeCount() == 0) {
-      return;
-    }
+  private void count(int time, int neuron) {
     for (int set = 0; set < binnings.length; set++) {
       int[] edges = binnings[set].edges();
       if (time <= edges[edges.length - 1]) {
         while (time > edges[currentBins[set] + 1]) {
           currentBins[set]++;
         }
-        for (int spike = 0; spike < view.spikeCount(); spike++) {
-          counts[set][currentBins[set]][view.spikingNeuron(spike)]++;
-        }
+        counts[set][currentBins[set]][neuron]++;
       }
     }
   }

@@ -7,6 +7,7 @@ import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.engine.simulation.Probes;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.hdf5.FileHeader;
@@ -127,7 +128,7 @@ class DrivePatternTest {
 
   @Test
   void shouldGiveTheSameSpikesInAnyPartitions() {
-    TrialBatch batch = new TrialBatch("test", false, List.of(new TrialBatch.Trial(0, 0)), forEngine(randomDrive()), List.of());
+    TrialBatch batch = TrialBatch.of("test", false, 1, 1).with(new TrialBatch.Setting(forEngine(randomDrive()), List.of(), Probes.SPIKES));
     List<int[]> counts = IntStream.of(1, 3).mapToObj(partitions -> {
       List<NeuronRange> ranges = new NeuronRange(0, 100).split(partitions);
       return LocalNetworkPart.withoutLearning(Backend.processors(), experiment.model(), ranges, null)

@@ -4,18 +4,18 @@ import io.entrain.attributes.Indices;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.ConditionSums;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.files.DataFileException;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.SynapseCut;
-import io.entrain.training.metrics.CurrentMeter;
-import io.entrain.training.metrics.TestCorrelations;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
@@ -23,13 +23,10 @@ import java.util.stream.IntStream;
  *
  * @param cut the condition on the synapses that are cut; empty: none
  * @param tonicWeights those of the cut
- * @param currents what is measured of the currents
  * @param parts the indices of the trials of each part
  * @param seconds an estimate of the time that one thread needs for all trials
  */
-public record DividedBatch(
-    Network network, String cut, double[] tonicWeights, TrialBatch batch, CurrentMeter.Request currents, List<int[]> parts,
-    double seconds) {
+public record DividedBatch(Network network, String cut, double[] tonicWeights, TrialBatch batch, List<int[]> parts, double seconds) {
   /** The time for one step of a neuron in a fitted network. Static synapses and large networks take up to three times as long. */
   private static final double STEP_SECONDS = 3e-9;
 
@@ -58,22 +55,26 @@ public record DividedBatch(
     }
   }
 
-  /** What a process returns of a part: the spikes and the measures of each trial, and the sums of the currents for each task. */
-  public record Result(List<TrialSpikes> spikes, List<CurrentMeter.OfTrial> currents, Map<Integer, TestCorrelations.Totals> totals) {}
+  /** What a process returns of a part: the record of each trial, and the sums of the currents for each task. */
+  public record Result(List<SimulatedTrial> trials, Map<Integer, ConditionSums> sums) {}
 
   /** The {@link #seconds} of a batch. */
   static double seconds(TrialBatch batch, ExperimentConfig config) {
     return STEP_SECONDS * config.population().neurons() * config.time().steps() * batch.trials().size();
   }
 
-  /** Divides a batch for nodes with this number of threads. The trials of a task stay together, so that a part has few sums. */
+  /**
+   * Divides a batch for nodes with this number of threads. If currents are summed, the trials of a task stay together, so that a part has
+   * few sums. Otherwise they stay in order, so that few results wait for earlier ones.
+   */
   static List<int[]> parts(TrialBatch batch, double seconds, int threads) {
     int trials = batch.trials().size();
     long affordable = Math.min(trials / Math.max(MIN_TRIALS, threads), (long) Math.ceil(seconds / threads / PART_SECONDS));
     int count = Math.clamp(Math.max(2, affordable), 1, Math.min(trials, MAX_PARTS));
-    int[] byTask = Indices.sortedBy(Indices.all(trials), index -> batch.trials().get(index).task());
+    boolean summed = batch.settings().stream().anyMatch(setting -> setting.probes().summed());
+    int[] order = summed ? Indices.sortedBy(Indices.all(trials), index -> batch.trials().get(index).task()) : Indices.all(trials);
     return IntStream.range(0, count)
-        .mapToObj(part -> Arrays.copyOfRange(byTask, (int) ((long) trials * part / count), (int) (trials * (part + 1L) / count))).toList();
+        .mapToObj(part -> Arrays.copyOfRange(order, (int) ((long) trials * part / count), (int) (trials * (part + 1L) / count))).toList();
   }
 
   /** The network of the trials, from that of the checkpoint. */
@@ -83,16 +84,11 @@ public record DividedBatch(
 
   /** Simulates a part for another process. {@code tested}: the result of {@link #withCut}. */
   public Result simulate(TestedNetwork tested, int part, ProgressListener progress) {
-    record Recorded(TrialSpikes spikes, CurrentMeter.OfTrial currents) {}
-
-    CurrentMeter meter = tested.meter(currents);
-    AtomicInteger done = new AtomicInteger();
-    List<Recorded> trials = tested.run(batch.select(parts.get(part)), meter, (_, _, simulation) -> {
-      TrialSpikes.Recorder recorder = new TrialSpikes.Recorder(tested.experiment().config().time().steps());
-      CurrentMeter.OfTrial measured = simulation.apply(_ -> recorder).currents();
-      progress.advanced("trials", done.incrementAndGet(), parts.get(part).length);
-      return new Recorded(recorder.spikes(), measured);
-    }, _ -> {});
-    return new Result(trials.stream().map(Recorded::spikes).toList(), trials.stream().map(Recorded::currents).toList(), meter.totals());
+    List<SimulatedTrial> trials = new ArrayList<>();
+    Map<Integer, ConditionSums> sums = tested.run(batch.select(parts.get(part)), (_, trial) -> trial, (trial, index) -> {
+      trials.add(trial);
+      progress.advanced("trials", index + 1, parts.get(part).length);
+    });
+    return new Result(trials, sums);
   }
 }

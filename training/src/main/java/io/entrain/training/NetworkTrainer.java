@@ -8,6 +8,7 @@ import io.entrain.engine.simulation.CorrelationMeter;
 import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.RemoteSpikes;
+import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.engine.simulation.TrialTime;
@@ -136,7 +137,7 @@ public final class NetworkTrainer {
     VariedTrials.Trial trial = varied.map(trials -> trials.of(planned.loop(), planned.task(), planned.guidance()))
         .orElseGet(() -> new VariedTrials.Trial(tasks.get(planned.task()), planned.guidance()));
     TaskTables tables = trial.tables();
-    RandomTrialInputs inputs =
+    TrialInputs inputs =
         new RandomTrialInputs(config, constants, "training", planned.loop(), tables, trial.guidance()).antithetic(tasks.size());
     CorrelationMeter meter = planned.measure() ? meter(inputs.targets()) : null;
     long spikes = cut.run(part, shard, planned.loop(), TrialKind.TRAINING, inputs, meter == null ? TrialObserver.NONE : meter);
@@ -157,7 +158,7 @@ public final class NetworkTrainer {
           new ValidationMeter(
               RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), tables.targets(), range);
       for (int trial = 0; trial < planned.validationTrials(); trial++) {
-        RandomTrialInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables).antithetic(1);
+        TrialInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables).antithetic(1);
         cut.run(part, shard, planned.loop(), TrialKind.TEST, inputs, meter);
       }
       sums = sums.plus(meter.sums(planned.validationTrials(), neuron -> part.learned().inDegree(neuron) > 0 && !tables.isHeld(neuron)));

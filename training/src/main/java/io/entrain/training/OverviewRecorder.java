@@ -3,7 +3,7 @@ package io.entrain.training;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.SimulatedSpikes;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.HiddenNeurons;
 import io.entrain.training.experiment.TargetRates;
@@ -38,8 +38,8 @@ final class OverviewRecorder {
     responses = experiment.tasks().stream().map(_ -> new ResponseSums(experiment.config().time(), sample)).toList();
   }
 
-  TrialObserver trial(int task) {
-    return responses.get(task).trial();
+  void add(int task, SimulatedSpikes trial) {
+    responses.get(task).add(trial);
   }
 
   /**

@@ -1,10 +1,9 @@
 package io.entrain.training;
 
-import io.entrain.config.ExperimentConfig;
+import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
-import io.entrain.training.metrics.CurrentMeter;
+import io.entrain.engine.simulation.SimulatedSpikes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,47 +42,17 @@ public final class PilotRun {
   /** Simulates any trials. {@code phase}: their name for the listener. */
   public static List<Spikes> simulate(TestedNetwork network, TrialBatch batch, String phase, ProgressListener progress) {
     AtomicInteger done = new AtomicInteger();
-    return network.run(batch, network.meter(CurrentMeter.Request.NONE), (trial, _, simulation) -> {
-      int task = batch.trials().get(trial).task();
-      Recorder recorder = new Recorder(network.experiment().config());
-      TestedNetwork.Outcome _ = simulation.apply(_ -> recorder);
+    TimeConfig time = network.experiment().config().time();
+    return network.results(batch, (index, trial) -> {
       progress.advanced(phase, done.incrementAndGet(), batch.trials().size());
-      return recorder.spikes(task);
-    }, _ -> {});
+      return afterStimulus(batch.trials().get(index).task(), trial.spikes(), time);
+    });
   }
 
-  /** Records the spikes of a network that is simulated by one thread. */
-  private static final class Recorder implements SpikeObserver {
-    private final int stimOff;
-    private final double dtMs;
-    private double[] timesMs = new double[1024];
-    private int[] neurons = new int[1024];
-    private int count;
-
-    Recorder(ExperimentConfig config) {
-      stimOff = config.time().stimOffStep();
-      dtMs = config.time().dtMs();
-    }
-
-    @Override
-    public boolean observes(int step) {
-      return step > stimOff;
-    }
-
-    @Override
-    public void stepped(int step, RangeView view) {
-      for (int i = 0; i < view.spikeCount(); i++) {
-        if (count == neurons.length) {
-          timesMs = Arrays.copyOf(timesMs, 2 * count);
-          neurons = Arrays.copyOf(neurons, 2 * count);
-        }
-        timesMs[count] = (step - stimOff - 0.5) * dtMs;
-        neurons[count++] = view.spikingNeuron(i);
-      }
-    }
-
-    Spikes spikes(int task) {
-      return new Spikes(task, Arrays.copyOf(timesMs, count), Arrays.copyOf(neurons, count));
-    }
+  private static Spikes afterStimulus(int task, SimulatedSpikes spikes, TimeConfig time) {
+    int stimOff = time.stimOffStep();
+    int first = spikes.firstAfter(stimOff);
+    double[] timesMs = Vectors.of(spikes.size() - first, spike -> (spikes.steps()[first + spike] - stimOff - 0.5) * time.dtMs());
+    return new Spikes(task, timesMs, Arrays.copyOfRange(spikes.neurons(), first, spikes.size()));
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.training;
 
+import io.entrain.engine.simulation.RangeRecord;
 import io.entrain.training.checkpoint.CheckpointId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,18 +22,9 @@ public interface RemoteTrials {
   record Order(@Nullable CheckpointId checkpoint, TrialBatch batch, String cut, double[] tonicWeights) {}
 
   /**
-   * What one partition has recorded in a trial.
-   *
-   * @param spikes each as {@code step << 32 | neuron}
-   * @param samples the number of samples in each row of the averages
-   * @param averages of the current, [row][neuron of the partition]
-   */
-  record Part(int firstNeuron, long[] spikes, long[] samples, double[][] averages) {}
-
-  /**
    * Simulates the trials, and returns when all are recorded.
    *
-   * @param recorded called on this thread for each trial, in order, with the parts of all partitions
+   * @param recorded called on this thread for each trial, in order, with the records of all partitions
    */
-  void simulate(Order order, Consumer<List<Part>> recorded);
+  void simulate(Order order, Consumer<List<RangeRecord>> recorded);
 }

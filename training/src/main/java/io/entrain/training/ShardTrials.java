@@ -2,8 +2,12 @@ package io.entrain.training;
 
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.DrawnInputs;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.ProbedTrial;
+import io.entrain.engine.simulation.RangeRecord;
+import io.entrain.engine.simulation.RangeRecorder;
 import io.entrain.engine.simulation.RemoteSpikes;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
@@ -56,9 +60,10 @@ public final class ShardTrials {
    *
    * @param recorded receives what each partition of the shard has recorded, on any thread
    */
-  public PartSummary run(int shard, int trial, Consumer<RemoteTrials.Part> recorded) {
-    TrialObserver recorder = range -> new RecordedTrial.Recorder(experiment.config(), range, recorded);
-    long spikes = shards.run(network, shard, trial, TrialKind.TEST, batch.inputs(experiment, trial), recorder);
+  public PartSummary run(int shard, int trial, Consumer<RangeRecord> recorded) {
+    ProbedTrial probed = batch.probed(experiment, trial);
+    TrialObserver recorder = range -> new RangeRecorder(experiment.model(), probed.probes(), range, recorded);
+    long spikes = shards.run(network, shard, trial, TrialKind.TEST, new DrawnInputs(experiment.model(), probed.definition()), recorder);
     return new PartSummary(shards.shards().get(shard), spikes, null, 0, 0, null, TrialTime.NONE);
   }
 

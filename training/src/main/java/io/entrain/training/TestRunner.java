@@ -8,7 +8,9 @@ import io.entrain.engine.learning.InputLists;
 import io.entrain.engine.learning.Sharing;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.ConditionSums;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.files.Directories;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
@@ -16,10 +18,9 @@ import io.entrain.network.SynapseTable;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.NeuronAttributes;
-import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TargetRates;
+import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.CountCorrelations;
-import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.FiringRate;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
@@ -27,7 +28,6 @@ import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.SpikeFile;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.SpikeLog;
-import io.entrain.training.metrics.SpikeStepRecorder;
 import io.entrain.training.metrics.SpikeTotals;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
@@ -38,9 +38,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,7 @@ public final class TestRunner {
 
   TestRunner(Path directory, TestedNetwork network, TestOptions options, ProgressListener progress) {
     IntracellularRecorder.Choice sampled = options.intracellular();
-    this.network = sampled == null ? network : network.undivided();
+    this.network = network;
     this.directory = directory;
     experiment = network.experiment();
     this.config = experiment.config();
@@ -84,7 +84,7 @@ public final class TestRunner {
     intracellular = sampled == null ? null : new IntracellularRecorder(config, sampled, options.trials(), experiment.tasks().size());
   }
 
-  /** A trial, the number of spikes of all neurons, and how long it took. */
+  /** A trial, the number of spikes of all neurons, and how long its simulation took. */
   private record TimedTrial(TestResults.Trial trial, int[] counts, double seconds) {}
 
   /**
@@ -165,8 +165,8 @@ public final class TestRunner {
     int[] shown = options.neurons() == null ? shown(attributes) : new int[0];
     chosen = IntStream.concat(Arrays.stream(chosen), Arrays.stream(shown)).distinct().toArray();
     sources = sources(attributes);
-    CurrentMeter meter = network.meter(CurrentMeter.Request.ofTest(chosen));
-    List<TimedTrial> trials = runAll(meter, listener);
+    List<TimedTrial> trials = new ArrayList<>();
+    Map<Integer, ConditionSums> sums = runAll(trials, listener);
     TargetRates targetRates = network.targetRates(chosen);
     SynapseTable plastic = experiment.model().plasticSynapses();
     InputLists inputs = new InputLists(plastic, plastic.rows(), Sharing.OF_INPUTS);
@@ -179,8 +179,9 @@ public final class TestRunner {
       List<TimedTrial> ofTask = IntStream.range(0, options.trials()).mapToObj(trial -> trials.get(trial * tasks + first)).toList();
       Map<String, float[][]> means = sources.isEmpty() ? Map.of() : sources.get(task).means();
       results.add(new TestResults.Task(targets(task), targetRates.hz()[task], ofTask.stream().map(TimedTrial::trial).toList(), means));
-      TestCorrelations trained = meter.sums(task).correlations(followers(task), countCorrelations(ofTask, inputs));
-      ofNetwork.add(heldOut.length == 0 ? trained : trained.with(meter.sums(task).heldOut(heldOut, heldOutRates.hz()[task])));
+      ConditionSums summed = Objects.requireNonNull(sums.get(task));
+      TestCorrelations trained = correlations(task, summed, countCorrelations(ofTask, inputs));
+      ofNetwork.add(heldOut.length == 0 ? trained : trained.withHeldOut(summed, heldOut, heldOutRates.hz()[task]));
     }
     TimeConfig time = config.time();
     return new TestResults(
@@ -205,15 +206,11 @@ public final class TestRunner {
     if (options.trials() < CHOICE_TRIALS) {
       return new int[0];
     }
-    CurrentMeter meter = network.meter(CurrentMeter.Request.ofTest(new int[0]));
-    AtomicInteger finished = new AtomicInteger();
-    network.run(TrialBatch.of(stream(options.seed()), isAntithetic(), CHOICE_TRIALS, tasks), meter, (trial, _, simulation) -> {
-      TestedNetwork.Outcome _ = simulation.apply(TrialObserver.NONE);
-      progress.advanced("choosing neurons to show", finished.incrementAndGet(), trials);
-      return trial;
-    }, _ -> {});
+    Map<Integer, ConditionSums> sums = network.run(
+        TrialBatch.of(stream(options.seed()), isAntithetic(), CHOICE_TRIALS, tasks).with(Probes.SPIKES.withSums()), (index, _) -> index,
+        (_, index) -> progress.advanced("choosing neurons to show", index + 1, trials));
     List<double[]> fits = IntStream.range(0, tasks)
-        .mapToObj(task -> meter.sums(task).correlations(followers(task), Optional.empty()).meanOfTrials()).toList();
+        .mapToObj(task -> correlations(task, Objects.requireNonNull(sums.get(task)), Optional.empty()).meanOfTrials()).toList();
     double[] mean = Vectors.of(
         units.allNeurons(), neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
             ? Double.NaN
@@ -221,9 +218,11 @@ public final class TestRunner {
     return ShownNeurons.choose(mean, attributes, config.seed());
   }
 
-  /** The neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
-  private IntPredicate followers(int task) {
-    return neuron -> !units.isHidden(neuron) && experiment.isTrained(neuron) && !experiment.tasks().get(task).isHeld(neuron);
+  /** The correlations of the neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
+  private TestCorrelations correlations(int task, ConditionSums sums, Optional<CountCorrelations> counts) {
+    TaskTables tables = experiment.tasks().get(task);
+    IntPredicate followers = neuron -> !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);
+    return TestCorrelations.of(sums, tables.targets(), followers, counts);
   }
 
   private List<SourceCurrents> sources(AttributeTable attributes) {
@@ -266,49 +265,41 @@ public final class TestRunner {
     return chosen;
   }
 
-  /** Runs all trials of all tasks. Returns them in order of trial, then task. */
-  private List<TimedTrial> runAll(CurrentMeter meter, TrainingListener listener) {
+  /** Runs all trials of all tasks, adds them to a list in order of trial, then task, and returns the sums of each task. */
+  private Map<Integer, ConditionSums> runAll(List<TimedTrial> trials, TrainingListener listener) {
     int tasks = experiment.tasks().size();
-    TrialBatch batch = TrialBatch.of(stream(options.seed()), isAntithetic(), options.trials(), tasks);
-    AtomicInteger next = new AtomicInteger();
-    return network.run(batch, meter, (trial, inputs, simulation) -> {
-      TimedTrial result = runOne(trial, trial % tasks, inputs.keepingSpikes(), simulation);
+    Probes probes = Probes.SPIKES.withInputSpikes().withSums().withAverages(chosen)
+        .with(intracellular == null ? Probes.Sampling.NONE : intracellular.sampling());
+    TrialBatch batch = TrialBatch.of(stream(options.seed()), isAntithetic(), options.trials(), tasks).with(probes);
+    progress.advanced("trials", 0, batch.trials().size());
+    return network.run(batch, (index, simulated) -> {
+      TimedTrial result = evaluate(index % tasks, index / tasks, simulated);
       progress.advanced("trials", done.incrementAndGet(), batch.trials().size());
       return result;
-    }, trial -> {
-      int number = next.getAndIncrement();
-      listener.trialCompleted(number / tasks, number % tasks, trial.seconds());
+    }, (trial, index) -> {
+      trials.add(trial);
+      listener.trialCompleted(index / tasks, index % tasks, trial.seconds());
     });
   }
 
-  private TimedTrial runOne(int trial, int task, RandomTrialInputs inputs, Function<TrialObserver, TestedNetwork.Outcome> simulation) {
-    long start = System.nanoTime();
-
-    SpikeStepRecorder recorder = new SpikeStepRecorder(units.allNeurons(), chosen);
-    List<TrialObserver> observers = new ArrayList<>(List.of(_ -> recorder, spikeTotals.get(task).trial(inputs), overview.trial(task)));
+  /** {@code trial}: its number among those of its task. */
+  private TimedTrial evaluate(int task, int trial, SimulatedTrial simulated) {
+    spikeTotals.get(task).add(simulated);
+    overview.add(task, simulated.spikes());
     SpikeLog log = spikes;
     if (log != null) {
-      observers.add(log.observer(task * options.trials() + trial / experiment.tasks().size()));
+      log.add(task * options.trials() + trial, simulated.spikes());
     }
     if (intracellular != null) {
-      observers.add(intracellular.observer(task, trial / experiment.tasks().size()));
+      intracellular.add(task, trial, simulated);
     }
-    SourceCurrents.@Nullable Trial currents = sources.isEmpty() ? null : sources.get(task).trial(trial / experiment.tasks().size());
-    if (currents != null) {
-      observers.add(currents);
+    if (!sources.isEmpty()) {
+      sources.get(task).add(trial, simulated);
     }
-    TestedNetwork.Outcome outcome = simulation.apply(together(observers));
-    int[] counts = outcome.counts();
-    if (currents != null) {
-      currents.complete(inputs);
-    }
+    int[] counts = simulated.spikes().counts(units.allNeurons());
     double rate = FiringRate.hz(counts, 0, units.count(), config.time().dtMs(), config.time().steps());
-    return new TimedTrial(
-        new TestResults.Trial(outcome.currents().currents(), recorder.spikeSteps(), rate), counts, (System.nanoTime() - start) * 1e-9);
-  }
-
-  private static TrialObserver together(List<TrialObserver> observers) {
-    return range -> observers.stream().map(observer -> observer.observe(range)).reduce(TrialObserver.RangeObserver::and).orElseThrow();
+    int[][] spikeSteps = simulated.spikes().stepsOf(chosen, units.allNeurons());
+    return new TimedTrial(new TestResults.Trial(simulated.averages(), spikeSteps, rate), counts, simulated.seconds());
   }
 
   private float[][] targets(int task) {

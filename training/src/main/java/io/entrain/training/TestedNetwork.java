@@ -1,14 +1,20 @@
 package io.entrain.training;
 
 import io.entrain.config.ConfigException;
-import io.entrain.config.ExperimentConfig;
-import io.entrain.engine.learning.LearnedRows;
+import io.entrain.config.NumericsConfig;
+import io.entrain.engine.learning.NoRows;
+import io.entrain.engine.learning.TableWeights;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.Backend;
-import io.entrain.engine.simulation.LocalNetworkPart;
+import io.entrain.engine.simulation.ConditionSums;
+import io.entrain.engine.simulation.DrawnInputs;
+import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.NetworkModel;
-import io.entrain.engine.simulation.TrialKind;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.ProbedTrial;
+import io.entrain.engine.simulation.SimulatedTrial;
+import io.entrain.engine.simulation.TrialReducer;
+import io.entrain.engine.simulation.TrialSimulator;
 import io.entrain.network.NeuronRange;
 import io.entrain.training.checkpoint.CheckpointContent;
 import io.entrain.training.checkpoint.CheckpointId;
@@ -18,28 +24,30 @@ import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentIdentity;
-import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.Rewiring;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TargetRates;
 import io.entrain.training.experiment.TaskTables;
-import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.SpikeTotals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network with the weights of a checkpoint, for trials without learning. This process simulates them side by side, and may leave some to
- * other nodes. If the network does not fit into it, shards simulate them one after the other, and it holds only the plastic synapses and
- * the targets. Observers see the same in all cases.
+ * A network with the weights of a checkpoint, for trials without learning. This process simulates them on its hardware, and may leave some
+ * to other nodes. If the network does not fit into it, shards simulate them one after the other, and it holds only the plastic synapses and
+ * the targets. The records of the trials are the same in all cases.
  */
 public final class TestedNetwork {
   /** With shards, the static synapses and the stimulus are read for about this number of neurons at a time. */
@@ -47,37 +55,35 @@ public final class TestedNetwork {
   /** But in no more slices than this, because each reads the whole file. */
   private static final int MAX_SLICES = 32;
 
+  /** Results of trials that wait for a busy consumer may have this number of neurons together. That lets a scan run some settings ahead. */
+  private static final int WAITING_NEURONS = 1 << 19;
+
   private final LocalExperiment source;
   private final Experiment experiment;
-  private final LocalNetworkPart network;
-  private final WeightsId weightsId;
+  private final Weighted network;
   private final int threads;
-  private final @Nullable SynapseCut cut;
-  private @Nullable ParallelTrials copies;
 
-  private TestedNetwork(
-      LocalExperiment source, Experiment experiment, LocalNetworkPart network, WeightsId weightsId, int threads, @Nullable SynapseCut cut) {
+  /** The weights, the cut that they have had, and the simulator with both. */
+  private record Weighted(TableWeights weights, WeightsId id, @Nullable SynapseCut cut, Lazy<TrialSimulator> simulator) {
+    static Weighted of(Backend backend, NetworkModel model, int threads, TableWeights weights, WeightsId id, @Nullable SynapseCut cut) {
+      return new Weighted(
+          weights, id, cut, new Lazy<>(() -> backend.trials((cut == null ? model : cut.applyTo(model)).with(weights.table()), threads)));
+    }
+  }
+
+  private TestedNetwork(LocalExperiment source, Experiment experiment, Weighted network, int threads) {
     this.source = source;
     this.experiment = experiment;
     this.network = network;
-    this.weightsId = weightsId;
     this.threads = threads;
-    this.cut = cut;
   }
 
-  /** Observes and evaluates a trial. */
+  /** Makes a result of the record of a trial. It is called on several threads at once, in any order, and must not return null. */
   @FunctionalInterface
-  public interface Trial<T> {
-    /**
-     * Evaluates the trial with this index in its batch.
-     *
-     * @param simulation simulates the trial for an observer, which needs only spikes unless the network is undivided; called once
-     */
-    T run(int index, RandomTrialInputs inputs, Function<TrialObserver, Outcome> simulation);
+  public interface Evaluation<T> {
+    /** {@code index}: that of the trial in its batch. */
+    T of(int index, SimulatedTrial trial);
   }
-
-  /** The number of spikes of each neuron in a trial, and what was measured of its currents. */
-  public record Outcome(int[] counts, CurrentMeter.OfTrial currents) {}
 
   /**
    * Reads the network of a data directory.
@@ -89,21 +95,18 @@ public final class TestedNetwork {
   public static TestedNetwork open(LocalExperiment source, @Nullable RestorePoint wanted, int threads, Consumer<String> warnings) {
     Experiment experiment =
         source.shards() == null ? Experiment.read(source.directory()) : Experiment.readForEvaluation(source.directory());
-    LocalNetworkPart network = create(hardware(source), experiment.model());
+    TableWeights weights = TableWeights.copyOf(experiment.model().plasticSynapses());
     Supplier<ExperimentDigest> digest =
         () -> slices(source, experiment).map(Experiment::digest).reduce(ExperimentDigest.NONE, ExperimentDigest::plus);
-    WeightsId weightsId = load(source.directory().path(), experiment.config(), digest, wanted, network, warnings);
-    return new TestedNetwork(source, experiment, network, weightsId, threads, null);
+    WeightsId id = load(source.directory().path(), experiment, digest, wanted, weights, warnings);
+    return new TestedNetwork(source, experiment, Weighted.of(source.backend(), experiment.model(), threads, weights, id, null), threads);
   }
 
   /** A network that is only in memory, with its initial weights. {@code source}: the experiment of which it is a part. */
   public static TestedNetwork ofPart(LocalExperiment source, Experiment part, int threads) {
-    LocalExperiment alone = new LocalExperiment(source.directory(), source.backend());
-    return new TestedNetwork(alone, part, create(source.backend(), part.model()), WeightsId.UNTRAINED, threads, null);
-  }
-
-  private static Backend hardware(LocalExperiment source) {
-    return source.shards() == null ? source.backend() : Backend.processors();
+    TableWeights weights = new TableWeights(part.model().plasticSynapses());
+    Weighted network = Weighted.of(source.backend(), part.model(), threads, weights, WeightsId.UNTRAINED, null);
+    return new TestedNetwork(new LocalExperiment(source.directory(), source.backend()), part, network, threads);
   }
 
   /** Complete experiments for ranges of neurons that are together the whole network. Only one of them is in memory at a time. */
@@ -115,21 +118,16 @@ public final class TestedNetwork {
             .map(range -> Experiment.read(source.directory(), range));
   }
 
-  /** Creates a network with its initial weights, for one thread. */
-  public static LocalNetworkPart create(Backend backend, NetworkModel model) {
-    return LocalNetworkPart.withoutLearning(backend, model, List.of(new NeuronRange(0, model.neurons())), null);
-  }
-
-  /** Loads the weights of a checkpoint into a network that {@link #create} has returned. The arguments are as for {@link #open}. */
+  /** Loads the weights of a checkpoint into a copy of the plastic synapses of a complete experiment. Otherwise as {@link #open}. */
   public static WeightsId load(
-      Path directory, Experiment experiment, @Nullable RestorePoint wanted, LocalNetworkPart network, Consumer<String> warnings) {
-    return load(directory, experiment.config(), experiment::digest, wanted, network, warnings);
+      Path directory, Experiment experiment, @Nullable RestorePoint wanted, TableWeights weights, Consumer<String> warnings) {
+    return load(directory, experiment, experiment::digest, wanted, weights, warnings);
   }
 
   private static WeightsId load(
-      Path directory, ExperimentConfig config, Supplier<ExperimentDigest> digest, @Nullable RestorePoint wanted, LocalNetworkPart network,
+      Path directory, Experiment experiment, Supplier<ExperimentDigest> digest, @Nullable RestorePoint wanted, TableWeights weights,
       Consumer<String> warnings) {
-    CheckpointStore store = new CheckpointStore(directory, config.digest());
+    CheckpointStore store = new CheckpointStore(directory, experiment.config().digest());
     if (wanted == null && store.highestLoop().isEmpty()) {
       if (!Rewiring.isResult(directory)) {
         warnings.accept("there is no checkpoint: testing the untrained network");
@@ -138,7 +136,10 @@ public final class TestedNetwork {
     }
     store.setExperiment(digest.get());
     RestorePoint point = wanted == null ? new RestorePoint.Latest() : wanted;
-    return WeightsId.of(store.load(point, CheckpointContent.WEIGHTS, network.learned(), warnings));
+    NumericsConfig numerics = experiment.config().numerics();
+    NoRows nothing = new NoRows(numerics.covariancePrecision());
+    LearnedState state = new LearnedState(experiment.model().neurons(), numerics.storesCovariance(), weights, nothing, nothing);
+    return WeightsId.of(store.load(point, CheckpointContent.WEIGHTS, state, warnings));
   }
 
   /** The experiment. It may lack the static synapses and the stimulus. */
@@ -147,11 +148,11 @@ public final class TestedNetwork {
   }
 
   public WeightsId weightsId() {
-    return weightsId;
+    return network.id;
   }
 
-  public LearnedRows weights() {
-    return network.learned().weights();
+  public TableWeights weights() {
+    return network.weights;
   }
 
   /** The target rates of some neurons. */
@@ -166,30 +167,24 @@ public final class TestedNetwork {
 
   /** The same network without some synapses. */
   public TestedNetwork without(SynapseCut synapses) {
-    LocalNetworkPart changed = create(hardware(source), synapses.applyTo(experiment.model()));
-    synapses.copyWeights(experiment.model().plasticSynapses(), weights(), changed.learned().weights());
-    return new TestedNetwork(source, experiment, changed, weightsId, threads, synapses);
+    TableWeights changed = weights().allocateCopy();
+    synapses.copyWeights(changed.table(), weights(), changed);
+    return new TestedNetwork(
+        source, experiment, Weighted.of(source.backend(), experiment.model(), threads, changed, weightsId(), synapses), threads);
   }
 
   /**
-   * The same network, with all of its trials in this process, so that observers can read its potentials and currents.
+   * The same network with other tasks. Other processes do not know these, so this one simulates all trials.
    *
-   * @throws ConfigException if it does not fit into this process
+   * @throws ConfigException if the network does not fit into this process
    */
-  public TestedNetwork undivided() {
-    if (source.shards() != null) {
-      throw new ConfigException("`record`: needs a network that fits into one node, but this one is divided among several");
-    }
-    return new TestedNetwork(new LocalExperiment(source.directory(), source.backend()), experiment, network, weightsId, threads, cut);
-  }
-
-  /** The same network in this process, with other tasks. */
   public TestedNetwork withTasks(List<TaskTables> tasks) {
-    TestedNetwork other = new TestedNetwork(
-        undivided().source, new Experiment(experiment.config(), experiment.model(), tasks), network, weightsId, threads, cut);
-    copies = copies == null ? new ParallelTrials(network, source.backend().partitions(threads)) : copies;
-    other.copies = copies;
-    return other;
+    if (source.shards() != null) {
+      throw new ConfigException("trials with their own signals need a network that fits into one node, but this one is divided");
+    }
+    return new TestedNetwork(
+        new LocalExperiment(source.directory(), source.backend()), new Experiment(experiment.config(), experiment.model(), tasks), network,
+        threads);
   }
 
   /** Excitation and inhibition in each task, from the spikes in its trials. */
@@ -201,6 +196,7 @@ public final class TestedNetwork {
   public List<InputBalance> balancesAt(List<double[]> tasks) {
     int neurons = experiment.model().neurons();
     List<InputBalance> balances = tasks.stream().map(_ -> new InputBalance(new double[neurons], new double[neurons])).toList();
+    SynapseCut cut = network.cut;
     slices(source, experiment).map(slice -> cut == null ? slice.model() : cut.applyTo(slice.model())).forEach(model -> {
       for (int task = 0; task < tasks.size(); task++) {
         balances.get(task).copy(InputBalance.of(model, weights(), tasks.get(task)), model.plasticSynapses().rows());
@@ -209,96 +205,87 @@ public final class TestedNetwork {
     return balances;
   }
 
-  /** A new meter for the currents in one batch of trials. */
-  public CurrentMeter meter(CurrentMeter.Request request) {
-    return new CurrentMeter(request, experiment.config(), experiment.tasks().stream().map(TaskTables::targets).toList());
+  /** Simulates trials, and returns the result of each, in order. */
+  public <T> List<T> results(TrialBatch batch, Evaluation<T> evaluation) {
+    List<T> results = new ArrayList<>();
+    run(batch, evaluation, (result, _) -> results.add(result));
+    return results;
   }
 
   /**
-   * Runs trials, and returns their results in order.
+   * Simulates trials. No record or result is kept after it was passed on, so a batch may be far larger than the memory.
    *
-   * @param meter measures their currents
-   * @param completed receives the results in order, as soon as they are known; on any thread, but one at a time
+   * @param consumer receives each result with the index of its trial, in order and as soon as it is known; on any thread, but one at a
+   *     time. The other threads go on with later trials. If they get too far ahead, they are lent to the parallel loops of the consumer
+   * @return the sums of each task in which the probes of a trial ask for them
    */
-  public <T> List<T> run(TrialBatch batch, CurrentMeter meter, Trial<T> trial, Consumer<T> completed) {
+  public <T> Map<Integer, ConditionSums> run(TrialBatch batch, Evaluation<T> evaluation, ObjIntConsumer<T> consumer) {
+    OrderedResults<T> results = new OrderedResults<>(consumer, Math.max(2 * threads, WAITING_NEURONS / experiment.model().neurons()));
+    ObjIntConsumer<SimulatedTrial> records = (trial, index) -> results.add(index, evaluation.of(index, trial));
     RemoteTrials shards = source.shards();
     if (shards != null) {
-      return runOn(shards, batch, meter, trial, completed);
+      return runOn(shards, batch, records);
     }
     if (batch.trials().stream().anyMatch(each -> experiment.tasks().get(each.task()).stimulation().isPresent())) {
       experiment.requireSimulated(source.backend());
     }
-    OrderedResults<T> results = new OrderedResults<>(completed);
     TrialDivision division = source.division();
     double seconds = DividedBatch.seconds(batch, experiment.config());
-    if (division == null || batch.trials().size() < 2 || !division.isWorthwhile(seconds)) {
-      runHere(batch, IntStream.range(0, batch.trials().size()).toArray(), meter, trial, results);
-      return results.all();
-    }
+    return division == null || batch.trials().size() < 2 || !division.isWorthwhile(seconds)
+        ? runHere(batch, records)
+        : runDivided(division, batch, seconds, records);
+  }
+
+  /** Gives back the memory that the hardware holds for trials of this network. Later trials take it anew. */
+  public void release() {
+    network.simulator.get().release();
+  }
+
+  private Map<Integer, ConditionSums> runHere(TrialBatch batch, ObjIntConsumer<SimulatedTrial> records) {
+    return network.simulator.get().run(batch.probed(experiment), records);
+  }
+
+  private Map<Integer, ConditionSums> runDivided(
+      TrialDivision division, TrialBatch batch, double seconds, ObjIntConsumer<SimulatedTrial> records) {
     Path directory = source.directory().path().toAbsolutePath();
     List<int[]> parts = DividedBatch.parts(batch, seconds, source.backend().partitions(threads));
-    DividedBatch.Network stored = new DividedBatch.Network(directory, ExperimentIdentity.readOrCreate(directory).toString(), weightsId);
+    DividedBatch.Network stored = new DividedBatch.Network(directory, ExperimentIdentity.readOrCreate(directory).toString(), weightsId());
+    Map<Integer, ConditionSums> sums = new ConcurrentHashMap<>();
+    BiConsumer<Integer, ConditionSums> add = (task, ofPart) -> sums.merge(task, ofPart, ConditionSums::plus);
     division.run(
-        new DividedBatch(stored, cutText(), tonicWeights(), batch, meter.request(), parts, seconds),
-        part -> runHere(batch, parts.get(part), meter, trial, results),
+        new DividedBatch(stored, cutText(), tonicWeights(), batch, parts, seconds),
+        part -> runHere(batch.select(parts.get(part)), (trial, i) -> records.accept(trial, parts.get(part)[i])).forEach(add),
         (simulated, part) -> {
-          meter.add(simulated.totals());
-          replay(batch, parts.get(part), simulated, trial, results);
+          simulated.sums().forEach(add);
+          Parallel.forEach(simulated.trials().size(), i -> records.accept(simulated.trials().get(i), parts.get(part)[i]));
         });
-    return results.all();
-  }
-
-  /** {@code indices}: those of the trials in the batch. */
-  private <T> void runHere(TrialBatch batch, int[] indices, CurrentMeter meter, Trial<T> trial, OrderedResults<T> results) {
-    int parallel = Math.clamp(source.backend().partitions(threads), 1, indices.length);
-    if (copies == null || copies.size() < parallel) {
-      copies = new ParallelTrials(network, parallel);
-    }
-    copies.forEach(indices.length, (copy, i) -> {
-      RandomTrialInputs inputs = batch.inputs(experiment, indices[i]);
-      Function<TrialObserver, int[]> simulation = observer -> copy.run(TrialKind.TEST, inputs, observer);
-      results.add(indices[i], trial.run(indices[i], inputs, measured(meter, batch.trials().get(indices[i]), simulation)));
-    });
-  }
-
-  private <T> void replay(TrialBatch batch, int[] indices, DividedBatch.Result simulated, Trial<T> trial, OrderedResults<T> results) {
-    Parallel.forEach(indices.length, i -> {
-      RecordedTrial recorded = new RecordedTrial(experiment.config(), simulated.spikes().get(i));
-      Function<TrialObserver, Outcome> simulation = observer -> new Outcome(recorded.replay(observer), simulated.currents().get(i));
-      results.add(indices[i], trial.run(indices[i], batch.inputs(experiment, indices[i]), simulation));
-    });
-  }
-
-  /** {@code simulation}: returns the number of spikes of each neuron. */
-  private static Function<TrialObserver, Outcome> measured(
-      CurrentMeter meter, TrialBatch.Trial trial, Function<TrialObserver, int[]> simulation) {
-    return observer -> {
-      CurrentMeter.Trial currents = meter.trial(trial.task());
-      return new Outcome(simulation.apply(currents.and(observer)), currents.result());
-    };
+    return sums;
   }
 
   private String cutText() {
-    return cut == null ? "" : cut.text();
+    return network.cut == null ? "" : network.cut.text();
   }
 
   private double[] tonicWeights() {
-    return cut == null ? new double[0] : cut.tonicWeights();
+    return network.cut == null ? new double[0] : network.cut.tonicWeights();
   }
 
-  private <T> List<T> runOn(RemoteTrials shards, TrialBatch batch, CurrentMeter meter, Trial<T> trial, Consumer<T> completed) {
+  private Map<Integer, ConditionSums> runOn(RemoteTrials shards, TrialBatch batch, ObjIntConsumer<SimulatedTrial> records) {
     Path directory = source.directory().path().toAbsolutePath();
-    CheckpointId checkpoint = weightsId.loop() == 0
+    CheckpointId checkpoint = weightsId().loop() == 0
         ? null
-        : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId.loop()), _ -> {})
+        : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId().loop()), _ -> {})
             .getFirst();
-    List<T> results = new ArrayList<>();
+    TrialReducer reducer = new TrialReducer(experiment.model().neurons());
+    AtomicInteger next = new AtomicInteger();
+    AtomicLong previousNanos = new AtomicLong(System.nanoTime());
     shards.simulate(new RemoteTrials.Order(checkpoint, batch, cutText(), tonicWeights()), parts -> {
-      int index = results.size();
-      RecordedTrial replayed = new RecordedTrial(experiment.config(), parts);
-      results.add(trial.run(index, batch.inputs(experiment, index), measured(meter, batch.trials().get(index), replayed::replay)));
-      completed.accept(results.getLast());
+      int index = next.getAndIncrement();
+      long nanos = System.nanoTime();
+      ProbedTrial trial = batch.probed(experiment, index);
+      DrawnInputs inputs = new DrawnInputs(experiment.model(), trial.definition());
+      records.accept(reducer.reduce(trial, parts, inputs, (nanos - previousNanos.getAndSet(nanos)) * 1e-9), index);
     });
-    return results;
+    return reducer.sums();
   }
 }

@@ -1,31 +1,50 @@
 package io.entrain.training;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.simulation.DrawnInputs;
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.engine.simulation.ProbedTrial;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.TrialDefinition;
+import io.entrain.input.SparseRates;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
-import io.entrain.training.experiment.SparseRates;
 import io.entrain.training.experiment.TaskTables;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trials without learning, described so that any process can create their inputs.
+ * Trials without learning, described so that any process can create their inputs. Trials refer to their settings by index, so a batch that
+ * is sent to another process has each perturbation once.
  *
  * @param stream selects the random numbers, such as {@code test}
  * @param antithetic whether pairs of trials of a task have opposite trial currents
- * @param perturbation a change to some neurons in all trials; null: none
- * @param feedForwardRates those of each task, in place of the experiment's; empty: none are changed
  */
-public record TrialBatch(
-    String stream, boolean antithetic, List<Trial> trials, @Nullable NeuronPerturbation perturbation, List<SparseRates> feedForwardRates) {
+public record TrialBatch(String stream, boolean antithetic, List<Setting> settings, List<Trial> trials) {
   /** The distance of antithetic pairs among the trials of a task. It leaves the odd trials independent of the even ones. */
   public static final int PAIR_DISTANCE = 2;
 
   /** The results of all trials are kept in memory. */
   private static final int MAX_TRIALS = 1_000_000;
+
+  /**
+   * What some trials change, and what is kept of them.
+   *
+   * @param perturbation a change to some neurons, in place of a stimulation that the task has; null: none
+   * @param feedForwardRates those of each task, in place of the experiment's; empty: none are changed
+   */
+  public record Setting(@Nullable NeuronPerturbation perturbation, List<SparseRates> feedForwardRates, Probes probes) {
+    /** The setting of trials in which nothing is changed. */
+    public static Setting unchanged(Probes probes) {
+      return new Setting(null, List.of(), probes);
+    }
+  }
+
+  /** A trial with its number in the stream, its task and the index of its setting, all from 0. */
+  public record Trial(int number, int task, int setting) {}
 
   /**
    * The number of trials of all tasks together.
@@ -41,34 +60,71 @@ public record TrialBatch(
     return trials * tasks;
   }
 
-  /** A trial with its number in the stream, and its task, both from 0. */
-  public record Trial(int number, int task) {}
-
-  /** This number of trials of each task, unperturbed. The tasks take turns. */
+  /** This number of trials of each task, unperturbed, of which the spikes are kept. The tasks take turns. */
   public static TrialBatch of(String stream, boolean antithetic, int trials, int tasks) {
-    List<Trial> all = IntStream.range(0, count(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks)).toList();
-    return new TrialBatch(stream, antithetic, all, null, List.of());
+    return of(stream, antithetic, IntStream.range(0, count(trials, tasks)).mapToObj(trial -> new Trial(trial, trial % tasks, 0)).toList());
+  }
+
+  /** Unperturbed trials of which the spikes are kept. All must have the setting 0. */
+  public static TrialBatch of(String stream, boolean antithetic, List<Trial> trials) {
+    return new TrialBatch(stream, antithetic, List.of(Setting.unchanged(Probes.SPIKES)), trials);
+  }
+
+  /** The trials of a batch with a single setting, with another one. */
+  public TrialBatch with(Setting setting) {
+    return new TrialBatch(stream, antithetic, List.of(setting), trials);
+  }
+
+  /** The trials of a batch with a single setting, unperturbed and with these probes. */
+  public TrialBatch with(Probes probes) {
+    return with(Setting.unchanged(probes));
+  }
+
+  /** The trials of a batch in the first tasks. */
+  public TrialBatch ofFirstTasks(int tasks) {
+    return new TrialBatch(stream, antithetic, settings, trials.stream().filter(trial -> trial.task < tasks).toList());
   }
 
   /** The inputs of one trial of a test. {@code trial}: its number among those of its task, from 0. */
-  public static RandomTrialInputs testInputs(Experiment experiment, int task, int trial) {
-    Trial one = new Trial(Math.addExact(Math.multiplyExact(trial, experiment.tasks().size()), task), task);
-    return new TrialBatch(TestRunner.STREAM, false, List.of(one), null, List.of()).inputs(experiment, 0);
+  public static DrawnInputs testInputs(Experiment experiment, int task, int trial) {
+    Trial one = new Trial(Math.addExact(Math.multiplyExact(trial, experiment.tasks().size()), task), task, 0);
+    return of(TestRunner.STREAM, false, List.of(one)).inputs(experiment, 0);
   }
 
   /** The trials with these indices. */
   TrialBatch select(int[] indices) {
-    return new TrialBatch(stream, antithetic, Arrays.stream(indices).mapToObj(trials::get).toList(), perturbation, feedForwardRates);
+    return new TrialBatch(stream, antithetic, settings, Arrays.stream(indices).mapToObj(trials::get).toList());
   }
 
   /** The inputs of the trial with this index in the batch. */
-  public RandomTrialInputs inputs(Experiment experiment, int index) {
+  public DrawnInputs inputs(Experiment experiment, int index) {
+    return new DrawnInputs(experiment.model(), probed(experiment, index).definition());
+  }
+
+  /** The trial with this index in the batch, for a simulator. */
+  public ProbedTrial probed(Experiment experiment, int index) {
     Trial trial = trials.get(index);
+    Setting setting = settings.get(trial.setting);
     TaskTables own = experiment.tasks().get(trial.task);
-    TaskTables tables = feedForwardRates.isEmpty() ? own : own.with(feedForwardRates.get(trial.task));
-    RandomTrialInputs inputs = perturbation == null
-        ? new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables)
-        : new RandomTrialInputs(experiment.config(), experiment.model().constants(), stream, trial.number, tables, perturbation);
-    return antithetic ? inputs.antithetic(PAIR_DISTANCE * experiment.tasks().size()) : inputs;
+    TaskTables tables = setting.feedForwardRates.isEmpty() ? own : own.with(setting.feedForwardRates.get(trial.task));
+    TrialDefinition usual = RandomTrialInputs.definition(experiment.config(), stream, trial.number, tables, false);
+    TrialDefinition changed = setting.perturbation == null ? usual : usual.with(setting.perturbation);
+    return new ProbedTrial(
+        antithetic ? changed.antithetic(PAIR_DISTANCE * experiment.tasks().size()) : changed, setting.probes, trial.task, own.targets());
+  }
+
+  /** All trials for a simulator. The list computes a trial when it is asked for it, since trials with signals have their own tables. */
+  public List<ProbedTrial> probed(Experiment experiment) {
+    return new AbstractList<>() {
+      @Override
+      public ProbedTrial get(int index) {
+        return probed(experiment, index);
+      }
+
+      @Override
+      public int size() {
+        return trials.size();
+      }
+    };
   }
 }

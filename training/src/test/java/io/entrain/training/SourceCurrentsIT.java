@@ -3,16 +3,16 @@ package io.entrain.training;
 import static io.entrain.training.ArrayComparison.wholeArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.engine.learning.TableWeights;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.LocalNetworkPart;
-import io.entrain.engine.simulation.TrialKind;
+import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.PartitionedTrials;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
-import io.entrain.training.simulation.OnProcessors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,14 +93,11 @@ class SourceCurrentsIT {
   }
 
   private static Map<String, float[][]> split(Experiment experiment, int shards) {
-    LocalNetworkPart part = OnProcessors.withoutLearning(experiment.model(), shards);
+    NetworkModel model = experiment.model();
     int[] areas = IntStream.range(0, 100).map(neuron -> neuron % 2).toArray();
-    SourceCurrents currents = new SourceCurrents(experiment.model(), part.learned().weights(), CHOSEN, List.of("a", "b"), areas);
-    SourceCurrents.Trial trial = currents.trial(0);
-    RandomTrialInputs inputs =
-        new RandomTrialInputs(experiment.config(), experiment.model().constants(), "test", 0, experiment.tasks().getFirst());
-    part.run(TrialKind.TEST, inputs, trial);
-    trial.complete(inputs);
+    SourceCurrents currents = new SourceCurrents(model, new TableWeights(model.plasticSynapses()), CHOSEN, List.of("a", "b"), areas);
+    new PartitionedTrials(model, () -> Backend.processors().partitions(model), shards, shards)
+        .run(TrialBatch.of("test", false, 1, 1).probed(experiment), (trial, index) -> currents.add(index, trial));
     return currents.means();
   }
 }

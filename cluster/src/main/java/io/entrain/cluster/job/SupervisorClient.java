@@ -5,6 +5,7 @@ import io.entrain.cluster.protocol.JobProtocol;
 import io.entrain.cluster.run.RunOptions;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.RangeRecord;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobTasks;
 import io.entrain.job.OtherNodes;
@@ -137,7 +138,7 @@ final class SupervisorClient implements JobContext.Trainer, OtherNodes {
     return !wanted && fits(network) ? null : (trials, recorded) -> simulate(directory.toAbsolutePath(), trials, recorded);
   }
 
-  private void simulate(Path directory, RemoteTrials.Order trials, Consumer<List<RemoteTrials.Part>> recorded) {
+  private void simulate(Path directory, RemoteTrials.Order trials, Consumer<List<RangeRecord>> recorded) {
     TrialFolder folder = TrialFolder.create(directory, trials);
     AtomicInteger next = new AtomicInteger();
     callShards(

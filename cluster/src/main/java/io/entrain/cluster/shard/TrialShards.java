@@ -1,9 +1,9 @@
 package io.entrain.cluster.shard;
 
 import io.entrain.engine.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.RangeRecord;
 import io.entrain.job.task.TrialFolder;
 import io.entrain.training.PlannedLoop;
-import io.entrain.training.RemoteTrials;
 import io.entrain.training.ShardTrials;
 import io.entrain.training.metrics.PartSummary;
 import java.util.Queue;
@@ -14,7 +14,7 @@ record TrialShards(ShardTrials trials, TrialFolder folder, int shards, boolean o
   @Override
   public PartSummary run(int shard, PlannedLoop loop) {
     try {
-      Queue<RemoteTrials.Part> parts = new ConcurrentLinkedQueue<>();
+      Queue<RangeRecord> parts = new ConcurrentLinkedQueue<>();
       PartSummary summary = trials.run(shard, loop.loop(), parts::add);
       folder.store(loop.loop(), summary.range().from(), parts);
       return summary;

@@ -129,6 +129,16 @@ public interface Backend {
   PartitionFactory partitions(NetworkModel model);
 
   /**
+   * Returns a simulator for trials without learning. By default, each device has a copy of the whole network.
+   *
+   * @param model a whole network, whose plastic synapses have the weights that are tested
+   * @param threads the number of threads that the simulator may use
+   */
+  default TrialSimulator trials(NetworkModel model, int threads) {
+    return new PartitionedTrials(model, () -> partitions(model), partitions(threads), 1);
+  }
+
+  /**
    * The backend that the system properties name. Programs pass backends as values; this is how users choose one from outside.
    *
    * @throws ConfigException if there is none of this name, or if it cannot be used on this machine

@@ -65,7 +65,7 @@ public abstract class CurrentObserver implements RangeObserver {
 
   @Override
   public void stepped(int step, RangeView view) {
-    if (!delegated && !(view instanceof RecordedView)) {
+    if (!delegated) {
       view.copyCurrents(kind, sample);
       average.add(step, sample);
     }
@@ -73,11 +73,7 @@ public abstract class CurrentObserver implements RangeObserver {
 
   @Override
   public final void ended(RangeView view) {
-    if (view instanceof RecordedView recorded) {
-      recorded.replayAverages(this::complete);
-    } else {
-      average.end();
-    }
+    average.end();
     allComplete(sample);
   }
 }

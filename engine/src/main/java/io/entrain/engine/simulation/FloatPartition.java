@@ -81,10 +81,6 @@ class FloatPartition implements Partition, RangeView {
     return currents.range;
   }
 
-  final @Nullable FloatStaticSynapses staticSynapses() {
-    return staticSynapses;
-  }
-
   final FloatPlasticSynapses plasticSynapses() {
     return plasticSynapses;
   }

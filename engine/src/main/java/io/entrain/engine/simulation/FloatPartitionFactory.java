@@ -7,6 +7,7 @@ import io.entrain.engine.learning.FloatPlasticSynapses;
 import io.entrain.engine.learning.InputLists;
 import io.entrain.engine.learning.LaneLayout;
 import io.entrain.engine.learning.Sharing;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.synapse.FloatSpikeTraces;
 import io.entrain.engine.synapse.FloatStaticSynapses;
 import io.entrain.engine.synapse.TraceUpdater;
@@ -22,6 +23,11 @@ final class FloatPartitionFactory implements PartitionFactory {
   private final Sharing sharing;
   private final FloatSpikeTraces traces;
   private final Map<InputLists.Key, FloatCovarianceMatrix> covariances = new ConcurrentHashMap<>();
+
+  /** The synapses of the partitions that do not learn. */
+  private final Map<NeuronRange, Lazy<Synapses>> synapses = new ConcurrentHashMap<>();
+
+  private record Synapses(@Nullable FloatStaticSynapses fixed, FloatPlasticSynapses plastic) {}
 
   FloatPartitionFactory(NetworkModel model, Sharing sharing) {
     this.model = model;
@@ -47,13 +53,9 @@ final class FloatPartitionFactory implements PartitionFactory {
 
   @Override
   public Partition withoutLearning(NeuronRange range, int index) {
-    return new FloatPartition(model, range, staticSynapses(range), plasticSynapses(range));
-  }
-
-  @Override
-  public Partition replica(Partition original) {
-    FloatPartition partition = (FloatPartition) original;
-    return new FloatPartition(model, partition.range(), partition.staticSynapses(), partition.plasticSynapses());
+    Synapses shared = synapses.computeIfAbsent(range, _ -> new Lazy<>(() -> new Synapses(staticSynapses(range), plasticSynapses(range))))
+        .get();
+    return new FloatPartition(model, range, shared.fixed, shared.plastic);
   }
 
   @Override

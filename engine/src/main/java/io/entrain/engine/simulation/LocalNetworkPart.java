@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,20 +21,11 @@ public final class LocalNetworkPart implements NetworkPart {
   private final Lockstep lockstep;
   private final LearnedState learned;
 
-  /**
-   * Creates replicas; null if this network learns. The synapses of its model then do not stay in memory beside those of the partitions.
-   */
-  private final @Nullable Supplier<LocalNetworkPart> replicas;
-
   private LocalNetworkPart(
-      NetworkModel model, PartitionFactory factory, List<? extends Partition> partitions, @Nullable RemoteSpikes remote, boolean learns) {
+      NetworkModel model, PartitionFactory factory, List<? extends Partition> partitions, @Nullable RemoteSpikes remote) {
     neurons = model.neurons();
     this.partitions = List.copyOf(partitions);
     lockstep = lockstep(model, factory, this.partitions, remote);
-    replicas =
-        learns
-            ? null
-            : () -> new LocalNetworkPart(model, factory, partitions.stream().map(factory::replica).toList(), null, false);
     learned = LearnedState.join(neurons, this.partitions);
   }
 
@@ -61,7 +51,7 @@ public final class LocalNetworkPart implements NetworkPart {
    */
   public static LocalNetworkPart forTraining(Backend backend, NetworkModel model, List<NeuronRange> ranges, @Nullable RemoteSpikes remote) {
     PartitionFactory factory = backend.partitions(model);
-    return new LocalNetworkPart(model, factory, create(ranges, factory::forTraining), remote, true);
+    return new LocalNetworkPart(model, factory, create(ranges, factory::forTraining), remote);
   }
 
   /** If one partition cannot be created, the others give back the memory of their devices. */
@@ -83,18 +73,12 @@ public final class LocalNetworkPart implements NetworkPart {
   public static LocalNetworkPart withoutLearning(
       Backend backend, NetworkModel model, List<NeuronRange> ranges, @Nullable RemoteSpikes remote) {
     PartitionFactory factory = backend.partitions(model);
-    return new LocalNetworkPart(model, factory, create(ranges, factory::withoutLearning), remote, false);
+    return new LocalNetworkPart(model, factory, create(ranges, factory::withoutLearning), remote);
   }
 
-  /**
-   * Creates another network like this one, which must be without learning. Both may run at the same time. They may share their
-   * weights, which must not change any more.
-   */
-  public LocalNetworkPart replica() {
-    if (replicas == null) {
-      throw new IllegalStateException("this network was created for training");
-    }
-    return replicas.get();
+  /** Creates a whole network without learning. {@code firstIndex}: that of its first partition among all that the factory creates. */
+  static LocalNetworkPart withoutLearning(PartitionFactory factory, NetworkModel model, List<NeuronRange> ranges, int firstIndex) {
+    return new LocalNetworkPart(model, factory, create(ranges, (range, index) -> factory.withoutLearning(range, firstIndex + index)), null);
   }
 
   List<Partition> partitions() {

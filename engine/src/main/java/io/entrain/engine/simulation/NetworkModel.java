@@ -42,6 +42,11 @@ public record NetworkModel(
     this(time, constants, numerics, learning, staticSynapses, plasticSynapses, population, null);
   }
 
+  /** This network with other plastic synapses, such as those of a checkpoint. */
+  public NetworkModel with(SynapseTable plastic) {
+    return new NetworkModel(time, constants, numerics, learning, staticSynapses, plastic, population, changePenalty);
+  }
+
   public int neurons() {
     return constants.neurons();
   }

@@ -11,11 +11,8 @@ public interface PartitionFactory {
   /** Creates a partition with initial covariances P. */
   TrainablePartition forTraining(NeuronRange range, int index);
 
-  /** Creates a partition for trials without learning. */
+  /** Creates a partition for trials without learning. Such partitions of the same range may share their weights. */
   Partition withoutLearning(NeuronRange range, int index);
-
-  /** Creates another partition for trials without learning, with the weights of {@code original}, which must not change any more. */
-  Partition replica(Partition original);
 
   /** Creates the updater of the spike traces of neurons that no partition of this process simulates. */
   TraceUpdater traceUpdater(NeuronRange range);

@@ -10,6 +10,11 @@ import java.util.Optional;
 
 /** Inputs of a network in one trial. Tables have the precision of the state. */
 public interface TrialInputs {
+  /** From what all of these inputs follow, for hardware that draws them itself; empty if only this object can return them. */
+  default Optional<TrialDefinition> definition() {
+    return Optional.empty();
+  }
+
   /** Writes the membrane potentials before step 1, one per neuron of the range. */
   void initialPotentials(NeuronRange range, double[] v0);
 

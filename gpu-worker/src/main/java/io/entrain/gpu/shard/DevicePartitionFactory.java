@@ -3,9 +3,7 @@ package io.entrain.gpu.shard;
 import io.entrain.config.CovarianceConfig;
 import io.entrain.engine.learning.InitialCovariance;
 import io.entrain.engine.learning.InputPenalties;
-import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.learning.Sharing;
-import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.Partition;
 import io.entrain.engine.simulation.PartitionFactory;
@@ -16,7 +14,6 @@ import io.entrain.gpu.kernel.SharedDevice;
 import io.entrain.gpu.layout.Blocks;
 import io.entrain.network.NeuronRange;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /** Creates the partitions of a network on some devices, in turn. */
@@ -25,7 +22,6 @@ public final class DevicePartitionFactory implements PartitionFactory {
   private final NetworkModel model;
   private final BiFunction<Device, Integer, Blocks> blocks;
   private final InputPenalties penalties;
-  private final AtomicInteger replicas = new AtomicInteger();
 
   /** Divides the neurons of each partition among all multiprocessors of its device. */
   public DevicePartitionFactory(List<SharedDevice> devices, NetworkModel model) {
@@ -78,25 +74,6 @@ public final class DevicePartitionFactory implements PartitionFactory {
 
   private DeviceInputs inputs(Device device, NeuronRange range, Sharing sharing) {
     return DeviceInputs.of(device, model, range, sharing, blocks.apply(device, range.size()));
-  }
-
-  /** Replicas take the devices in turn, so that each device simulates other trials. */
-  @Override
-  public Partition replica(Partition original) {
-    DevicePartition shared = (DevicePartition) original;
-    int index = replicas.incrementAndGet() % devices.size();
-    if (devices.get(index) == shared.device.shared()) {
-      return shared.device.call(() -> new DevicePartition(shared.device, model, shared.inputs));
-    }
-    Partition replica = withoutLearning(original.range(), index);
-    LearnedRows source = original.learned().weights();
-    LearnedRows target = replica.learned().weights();
-    RealArray row = RealArray.allocate(source.precision(), shared.inputs.layout().maxInputs());
-    for (int local = 0; local < original.range().size(); local++) {
-      source.copy(local, row, 0);
-      target.set(local, row, 0, source.length(local));
-    }
-    return replica;
   }
 
   /** Returns an updater that does nothing: each partition updates the traces of the whole network itself. */

@@ -10,6 +10,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.simulation.DrawnInputs;
 import io.entrain.engine.simulation.StimulusRows;
 import io.entrain.engine.synapse.SpikeList;
 import io.entrain.input.TimeCourse;
@@ -18,7 +19,6 @@ import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.Experiment;
-import io.entrain.training.experiment.RandomTrialInputs;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public record ExportedNetwork(
     GlifModel cell,
     @Nullable SynapseTable staticSynapses,
     SynapseTable plasticSynapses,
-    RandomTrialInputs inputs) {
+    DrawnInputs inputs) {
   /**
    * Combines an experiment with trained weights.
    *
@@ -60,7 +60,7 @@ public record ExportedNetwork(
     }
     ConfigException.requireAtLeast(1, "trial", trial + 1);
     NeuronConstants constants = experiment.model().constants();
-    RandomTrialInputs inputs = TrialBatch.testInputs(experiment, task, trial);
+    DrawnInputs inputs = TrialBatch.testInputs(experiment, task, trial);
     return new ExportedNetwork(
         experiment.config(), constants, generalised(constants.cell()), experiment.model().staticSynapses(), trained, inputs);
   }

@@ -1,16 +1,17 @@
 package io.entrain.job.fit;
 
+import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.SynapticCurrent;
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.glm.SignalTrial;
@@ -30,7 +31,6 @@ import io.entrain.training.experiment.SignalFeatures;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.experiment.TransferFunctions;
-import io.entrain.training.metrics.CurrentMeter;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.ArrayList;
@@ -187,6 +187,7 @@ final class SignalScoring {
     double affordable = units.hiddenCount() == 0 ? 0 : NEURON_SECONDS / trials.size() / units.allNeurons() / (time.trainTimeMs() / 1000);
     int repetitions = Math.clamp((long) (Math.min(affordable, MAX_REPETITIONS) / fewer), MIN_REPETITIONS, MAX_REPETITIONS);
     double[] bits = new double[trials.size()];
+    Probes.Sampling sampling = sampling();
     for (int first = 0; first < trials.size(); first += BATCH) {
       progress.advanced("held-out trials", first, trials.size());
       List<HeldOut> batch = trials.subList(first, Math.min(trials.size(), first + BATCH));
@@ -195,19 +196,14 @@ final class SignalScoring {
         return means.signals().orElseThrow().inTrial(means, each.trial.signals().values());
       }));
       double[][][] ratesHz = new double[batch.size()][timing.rows()][curves.size()];
-      TrialBatch repeated = TrialBatch.of(STREAM + " " + first, false, repetitions, batch.size());
-      shown.run(repeated, shown.meter(CurrentMeter.Request.NONE), (index, _, simulation) -> {
-        ImpliedRates observer = new ImpliedRates(index % batch.size());
-        observer.counts = simulation.apply(_ -> observer).counts();
-        return observer;
-      }, done -> {
+      TrialBatch repeated = TrialBatch.of(STREAM + " " + first, false, repetitions, batch.size()).with(Probes.SPIKES.with(sampling));
+      shown.run(repeated, (_, trial) -> impliedRates(trial, sampling), (done, index) -> {
         for (int bin = 0; bin < timing.rows(); bin++) {
-          Vectors.addScaled(ratesHz[done.trial][bin], done.sumsHz[bin], 1.0 / repetitions / done.samples[bin]);
+          Vectors.addScaled(ratesHz[index % batch.size()][bin], done.sumsHz[bin], 1.0 / repetitions / done.samples[bin]);
         }
         for (int neuron = 0; intact && neuron < done.counts.length; neuron++) {
           ratesPerMs[neuron] += done.counts[neuron] / time.trainTimeMs() / repetitions / trials.size();
         }
-        done.sumsHz = new double[0][];
       });
       for (int i = 0; i < batch.size(); i++) {
         bits[first + i] = bits(batch.get(i), ratesHz[i]);
@@ -216,33 +212,29 @@ final class SignalScoring {
     return bits;
   }
 
-  /** Sums the rates that the currents of the recorded neurons imply, at several times in each bin. */
-  private final class ImpliedRates implements TrialObserver.RangeObserver {
-    private final int trial;
-    private final int period = Math.max(1, (int) (1000 * Math.min(SignalLayout.STEP_S, timing.binWidthS()) / time.dtMs()));
-    private final double[] currents = new double[units.allNeurons()];
-    private final double[] external = network.experiment().model().constants().synapses().externalInput();
-    private final int[] samples = new int[timing.rows()];
-    private double[][] sumsHz = new double[timing.rows()][curves.size()];
-    private int[] counts = {};
+  /** The plastic currents of the recorded neurons at several times in each bin. */
+  private Probes.Sampling sampling() {
+    int period = Math.max(1, (int) (1000 * Math.min(SignalLayout.STEP_S, timing.binWidthS()) / time.dtMs()));
+    int first = time.stimOffStep() > 0 ? time.stimOffStep() : period;
+    return new Probes.Sampling(
+        List.of(Probes.Quantity.PLASTIC_CURRENT), Indices.all(curves.size()), first, period, Math.ceilDiv(time.steps() - first, period));
+  }
 
-    ImpliedRates(int trial) {
-      this.trial = trial;
-    }
+  /** The rates that the currents of a trial imply, summed over the samples of each bin, and the number of spikes of each neuron. */
+  private record ImpliedRates(double[][] sumsHz, int[] samples, int[] counts) {}
 
-    @Override
-    public boolean observes(int step) {
-      return step >= time.stimOffStep() && step < time.steps() && (step - time.stimOffStep()) % period == 0;
-    }
-
-    @Override
-    public void stepped(int step, RangeView view) {
-      int bin = (int) ((long) (step - time.stimOffStep()) * timing.rows() / (time.steps() - time.stimOffStep()));
+  private ImpliedRates impliedRates(SimulatedTrial trial, Probes.Sampling sampling) {
+    double[] external = network.experiment().model().constants().synapses().externalInput();
+    RealArray currents = trial.samples().getFirst();
+    double[][] sumsHz = new double[timing.rows()][curves.size()];
+    int[] samples = new int[timing.rows()];
+    for (int sample = 0; sample < sampling.times(); sample++) {
+      int bin = (int) ((long) (sampling.step(sample) - time.stimOffStep()) * timing.rows() / (time.steps() - time.stimOffStep()));
       samples[bin]++;
-      view.copyCurrents(SynapticCurrent.PLASTIC, currents);
       for (int unit = 0; unit < curves.size(); unit++) {
-        sumsHz[bin][unit] += curves.get(unit).rateHz(currents[unit] + external[unit]);
+        sumsHz[bin][unit] += curves.get(unit).rateHz(currents.get(sample * curves.size() + unit) + external[unit]);
       }
     }
+    return new ImpliedRates(sumsHz, samples, trial.spikes().counts(units.allNeurons()));
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.job.task;
 
+import io.entrain.engine.simulation.RangeRecord;
 import io.entrain.files.Directories;
 import io.entrain.training.RemoteTrials;
 import java.nio.file.Path;
@@ -30,16 +31,16 @@ public record TrialFolder(Path directory, String name) {
   }
 
   /** Stores what the shard that begins with neuron {@code shard} has recorded in a trial. */
-  public void store(int trial, int shard, Collection<RemoteTrials.Part> parts) {
+  public void store(int trial, int shard, Collection<RangeRecord> parts) {
     TaskCodec.write(path().resolve(trial + "-" + shard), parts);
   }
 
   /** Reads what these shards have recorded in a trial, and deletes their files. */
-  public List<RemoteTrials.Part> take(int trial, List<Integer> shards) {
-    List<RemoteTrials.Part> parts = new ArrayList<>();
+  public List<RangeRecord> take(int trial, List<Integer> shards) {
+    List<RangeRecord> parts = new ArrayList<>();
     for (int shard : shards) {
       Path file = path().resolve(trial + "-" + shard);
-      parts.addAll(List.of(TaskCodec.await(file, RemoteTrials.Part[].class)));
+      parts.addAll(List.of(TaskCodec.await(file, RangeRecord[].class)));
       Directories.remove(file);
     }
     return parts;

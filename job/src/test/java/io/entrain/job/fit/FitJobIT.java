@@ -12,6 +12,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.engine.simulation.Probes;
 import io.entrain.files.Directories;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
@@ -185,7 +186,7 @@ class FitJobIT {
     };
     TrialBatch test = TrialBatch.of("test", false, 4, 1);
     TrialBatch perturbed =
-        new TrialBatch("test", false, test.trials(), new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of());
+        test.with(new TrialBatch.Setting(new NeuronPerturbation(1, 2, new double[10], new BitSet()), List.of(), Probes.SPIKES));
     TrialBatch pilot = TrialBatch.of(PilotRun.STREAM, true, 4, 1);
     double[] mean = new double[all.size()];
     IntStream.range(0, 4).forEach(trial -> Vectors.addScaled(mean, input.apply(pilot, trial), 0.25));

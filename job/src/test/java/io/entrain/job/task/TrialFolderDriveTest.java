@@ -3,6 +3,7 @@ package io.entrain.job.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.engine.simulation.NeuronPerturbation;
+import io.entrain.engine.simulation.Probes;
 import io.entrain.training.RemoteTrials;
 import io.entrain.training.TrialBatch;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ class TrialFolderDriveTest {
   void shouldPassTheCourseOfADriveToOtherNodes(@TempDir Path directory) {
     NeuronPerturbation.Course course = new NeuronPerturbation.Course(-3, new int[] {1, -1, 0}, new double[][] {{0.1, 1.0 / 3}, {-2, 1e-9}});
     NeuronPerturbation drive = new NeuronPerturbation(1, 40, new double[] {0.7, 0, 0.7}, new BitSet(), new BitSet(), course);
-    TrialBatch batch = new TrialBatch("test", false, List.of(new TrialBatch.Trial(0, 0)), drive, List.of());
+    TrialBatch batch = TrialBatch.of("test", false, 1, 1).with(new TrialBatch.Setting(drive, List.of(), Probes.SPIKES));
     TrialFolder folder = TrialFolder.create(directory, new RemoteTrials.Order(null, batch, "", new double[0]));
     assertThat(folder.order().batch()).isNotSameAs(batch).usingRecursiveComparison().isEqualTo(batch);
   }

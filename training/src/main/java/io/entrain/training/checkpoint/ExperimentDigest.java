@@ -3,6 +3,7 @@ package io.entrain.training.checkpoint;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.SparseMatrix;
 import io.entrain.engine.parallel.Parallel;
+import io.entrain.input.SparseRates;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronRange;
@@ -71,6 +72,13 @@ public record ExperimentDigest(long stimulus, long targets, long staticSynapses,
   /** The digest of a table; {@code firstRow} is the number of rows of earlier tasks. */
   public static long of(long firstRow, NeuronTable table) {
     return Parallel.sum(table.rows().length, row -> ofRow(firstRow + row, table.neurons().from(), table.rows()[row]));
+  }
+
+  /** The digest of a table of rates with its zeros; {@code firstRow} is the number of rows of earlier tables. */
+  public static long of(long firstRow, SparseRates rates) {
+    return Parallel.sum(
+        rates.rows().length,
+        row -> ofRow(firstRow + row, 0, rates.rows()[row].dense(RealArray.allocate(rates.precision(), rates.neurons()))));
   }
 
   /** The digest of trial currents: that of a table with the group, the private part and the loadings of a neuron in each row. */

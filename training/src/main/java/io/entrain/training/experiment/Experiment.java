@@ -14,6 +14,7 @@ import io.entrain.engine.simulation.ExpectedTraces;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.files.DataFileException;
 import io.entrain.files.IoFailures;
+import io.entrain.input.SparseRates;
 import io.entrain.input.TargetCurrents;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.InitialActivity;
@@ -305,7 +306,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     List<LongUnaryOperator> inputs = new ArrayList<>();
     tasks.forEach(task -> inputs.add(task.stimulus()::digest));
     if (model.plasticSynapses().rows().from() == 0) {
-      tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(rates::digest));
+      tasks.stream().map(TaskTables::feedForwardRates).distinct().forEach(rates -> inputs.add(row -> ExperimentDigest.of(row, rates)));
       ChangePenalty penalty = model.changePenalty();
       if (penalty != null) {
         // A factor of 1 adds nothing, so that networks that were stored without one keep their digest.

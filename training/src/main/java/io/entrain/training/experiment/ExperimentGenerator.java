@@ -8,6 +8,7 @@ import io.entrain.config.Precision;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.FeedForwardRates;
 import io.entrain.input.GradualStimulus;
+import io.entrain.input.SparseRates;
 import io.entrain.input.Stimulus;
 import io.entrain.input.TargetCurrents;
 import io.entrain.network.InitialActivity;

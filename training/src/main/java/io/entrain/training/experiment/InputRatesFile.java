@@ -5,6 +5,7 @@ import io.entrain.engine.linalg.RealArray;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.Hdf5Writer;
 import io.entrain.hdf5.NumericDataset;
+import io.entrain.input.SparseRates;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.entrain.training.experiment;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.input.SparseRates;
 
 /**
  * The feed-forward neurons that follow the signals of a trial.

@@ -4,6 +4,7 @@ import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.StimulusRows;
+import io.entrain.engine.simulation.StimulusSource;
 import io.entrain.input.GradualStimulus;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
@@ -12,12 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The external stimulus of a task for the neurons that a process simulates. Both forms have the same values. */
-public sealed interface TaskStimulus {
+public sealed interface TaskStimulus extends StimulusSource {
   /** Number of rows in memory of a stimulus that is not stored, a multiple of 4. With more rows, they leave the caches before their use. */
   int DRAWN_ROWS = 8;
-
-  /** Returns the stimulus of some of the neurons, for one trial. */
-  StimulusRows rows(NeuronRange range);
 
   /** Digest of all values; {@code firstRow} is the number of rows of earlier tasks. */
   long digest(long firstRow);

@@ -1,6 +1,7 @@
 package io.entrain.training.experiment;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.input.SparseRates;
 import io.entrain.input.TrialCurrents;
 import io.entrain.network.NeuronTable;
 import io.entrain.recordings.Stimulation;

@@ -3,6 +3,7 @@ package io.entrain.training.experiment;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.input.EventPulses;
+import io.entrain.input.SparseRates;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.Arrays;

@@ -3,11 +3,11 @@ package io.entrain.training.metrics;
 import io.entrain.config.CellConfig;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.SynapticCurrent;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.files.Directories;
 import io.entrain.hdf5.ElementType;
 import io.entrain.hdf5.FileHeader;
@@ -85,35 +85,21 @@ public final class IntracellularRecorder {
     return (int) steps;
   }
 
-  /** Returns the observer of a trial of a task, both from 0. The network must have a single partition. */
-  public TrialObserver observer(int task, int trial) {
-    int index = task * trials + trial;
-    int stimOff = config.time().stimOffStep();
-    return range -> new TrialObserver.RangeObserver() {
-      private final double[] state = new double[range.size()];
-
-      @Override
-      public boolean observes(int step) {
-        return step > stimOff && (step - stimOff) % interval == 0;
-      }
-
-      @Override
-      public void stepped(int step, RangeView view) {
-        int row = (step - stimOff) / interval - 1;
-        view.copyPotentials(state);
-        keep(state, 0, index, row);
-        view.copyCurrents(SynapticCurrent.TOTAL, state);
-        keep(state, 1, index, row);
-        view.copyCurrents(SynapticCurrent.PLASTIC, state);
-        keep(state, 2, index, row);
-      }
-    };
+  /** What the probes of the trials must sample. */
+  public Probes.Sampling sampling() {
+    List<Probes.Quantity> quantities = List.of(Probes.Quantity.POTENTIAL, Probes.Quantity.TOTAL_CURRENT, Probes.Quantity.PLASTIC_CURRENT);
+    return new Probes.Sampling(quantities, neurons, config.time().stimOffStep() + interval, interval, rows);
   }
 
-  private void keep(double[] state, int quantity, int trial, int row) {
-    double scale = scale(quantity).value();
-    for (int i = 0; i < neurons.length; i++) {
-      samples[quantity][trial][row * neurons.length + i] = (float) (state[neurons[i]] * scale);
+  /** Keeps the samples of a trial of a task, both from 0. */
+  public void add(int task, int trial, SimulatedTrial simulated) {
+    for (int quantity = 0; quantity < samples.length; quantity++) {
+      double scale = scale(quantity).value();
+      RealArray values = simulated.samples().get(quantity);
+      float[] kept = samples[quantity][task * trials + trial];
+      for (int i = 0; i < kept.length; i++) {
+        kept[i] = (float) (values.get(i) * scale);
+      }
     }
   }
 

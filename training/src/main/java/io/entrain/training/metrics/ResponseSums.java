@@ -1,10 +1,7 @@
 package io.entrain.training.metrics;
 
 import io.entrain.config.TimeConfig;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
-import io.entrain.engine.simulation.TrialObserver;
-import io.entrain.network.NeuronRange;
+import io.entrain.engine.simulation.SimulatedSpikes;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -12,6 +9,9 @@ import java.util.stream.IntStream;
 public final class ResponseSums {
   private final TimeConfig time;
   private final int[] neurons;
+
+  /** The position of each neuron among those that are counted; -1 for the others. */
+  private final int[] columns;
   /** Number of rows before those of the targets. */
   private final int before;
   private final int[][] spikes;
@@ -21,6 +21,11 @@ public final class ResponseSums {
     this.time = time;
     this.neurons = neurons;
     this.before = before;
+    columns = new int[neurons.length == 0 ? 0 : neurons[neurons.length - 1] + 1];
+    Arrays.fill(columns, -1);
+    for (int column = 0; column < neurons.length; column++) {
+      columns[neurons[column]] = column;
+    }
     spikes = new int[before + time.targetRows()][neurons.length];
   }
 
@@ -39,10 +44,21 @@ public final class ResponseSums {
     return before;
   }
 
-  /** Returns an observer that adds one trial. */
-  public synchronized TrialObserver trial() {
+  /** Adds the spikes of one trial. */
+  public synchronized void add(SimulatedSpikes trial) {
     trials++;
-    return Counter::new;
+    int interval = time.learningInterval();
+    int lastStep = time.stimOffStep() - before * interval;
+    int spike = trial.firstAfter(lastStep);
+    for (int[] row : spikes) {
+      lastStep += interval;
+      for (; spike < trial.size() && trial.steps()[spike] <= lastStep; spike++) {
+        int neuron = trial.neurons()[spike];
+        if (neuron < columns.length && columns[neuron] >= 0) {
+          row[columns[neuron]]++;
+        }
+      }
+    }
   }
 
   /** Mean rates, spikes per ms, [row][neuron]; to be called after all trials. */
@@ -65,52 +81,5 @@ public final class ResponseSums {
       }
     }
     return rates;
-  }
-
-  private final class Counter implements SpikeObserver {
-    private final int stimOff = time.stimOffStep();
-    private final int interval = time.learningInterval();
-    private final int first;
-    private final int[][] counts;
-    private final int[] columns;
-    private final NeuronRange range;
-
-    private Counter(NeuronRange range) {
-      this.range = range;
-      first = insertion(range.from());
-      counts = new int[spikes.length][insertion(range.to()) - first];
-      columns = new int[range.size()];
-      Arrays.fill(columns, -1);
-      for (int i = 0; i < counts[0].length; i++) {
-        columns[neurons[first + i] - range.from()] = i;
-      }
-    }
-
-    private int insertion(int neuron) {
-      int found = Arrays.binarySearch(neurons, neuron);
-      return found < 0 ? -found - 1 : found;
-    }
-
-    @Override
-    public void stepped(int step, RangeView view) {
-      int row = before + Math.floorDiv(step - stimOff - 1, interval);
-      for (int spike = 0; row >= 0 && row < counts.length && spike < view.spikeCount(); spike++) {
-        int column = columns[view.spikingNeuron(spike) - range.from()];
-        if (column >= 0) {
-          counts[row][column]++;
-        }
-      }
-    }
-
-    @Override
-    public void ended(RangeView view) {
-      synchronized (ResponseSums.this) {
-        for (int row = 0; row < counts.length; row++) {
-          for (int i = 0; i < counts[row].length; i++) {
-            spikes[row][first + i] += counts[row][i];
-          }
-        }
-      }
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.entrain.training.metrics;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.input.TargetCorrelation;
 import io.entrain.recordings.SmoothingKernel;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -5,26 +5,21 @@ import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.NetworkModel;
-import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.RollingAverage;
-import io.entrain.engine.simulation.SpikeObserver;
-import io.entrain.engine.simulation.TrialInputs;
-import io.entrain.engine.simulation.TrialObserver;
-import io.entrain.engine.synapse.SpikeList;
+import io.entrain.engine.simulation.SimulatedSpikes;
+import io.entrain.engine.simulation.SimulatedTrial;
 import io.entrain.engine.synapse.SynapseConstants;
-import io.entrain.network.NeuronRange;
 import io.entrain.network.SynapseTable;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The plastic current of some neurons, split by the area of the presynaptic neurons and averaged over the test trials of one task. It is
@@ -54,7 +49,7 @@ public final class SourceCurrents {
   private final Map<Integer, double[]> decays = new ConcurrentHashMap<>();
 
   /** The completed trials of each batch that is not yet in the sums. */
-  private final Map<Integer, List<Trial>> batches = new HashMap<>();
+  private final Map<Integer, List<List<Spikes>>> batches = new HashMap<>();
 
   private int trials;
 
@@ -94,84 +89,41 @@ public final class SourceCurrents {
     }
   }
 
-  /** An observer for one trial, whose {@link Trial#complete} must be called afterwards. {@code index}: from 0, within its task. */
-  public Trial trial(int index) {
-    return new Trial(index / BATCH_TRIALS);
+  /** Adds a trial whose probes have kept the input spikes. {@code index}: from 0, within its task. */
+  public void add(int index, SimulatedTrial trial) {
+    IntPredicate presynaptic = neuron -> begin[neuron] < begin[neuron + 1];
+    List<Spikes> lists = Stream.of(trial.spikes(), trial.inputSpikes()).map(spikes -> new Spikes(spikes.ofNeurons(presynaptic))).toList();
+    takeIfComplete(index / BATCH_TRIALS, lists).ifPresent(this::add);
   }
 
-  /** Collects the spikes of the neurons that are presynaptic to the chosen ones, in one trial. */
-  public final class Trial implements TrialObserver {
-    private final Queue<Spikes> ranges = new ConcurrentLinkedQueue<>();
-
-    private final int batch;
-
-    private Trial(int batch) {
-      this.batch = batch;
-    }
-
-    @Override
-    public RangeObserver observe(NeuronRange range) {
-      Spikes spikes = new Spikes();
-      ranges.add(spikes);
-      return spikes;
-    }
-
-    /** Adds the currents of the trial to the sums. {@code inputs}: those of the trial. */
-    public void complete(TrialInputs inputs) {
-      Spikes feedForward = new Spikes();
-      SpikeList list = new SpikeList(model.feedForward());
-      int last = model.feedForward() > 0 ? model.time().steps() : 0;
-      for (int step = model.time().silentSteps() + 1; step <= last; step++) {
-        list.clear();
-        inputs.feedForwardSpikes(step, list);
-        for (int i = 0; i < list.size(); i++) {
-          feedForward.add(step, list.neuron(i));
-        }
-      }
-      ranges.add(feedForward);
-      takeIfComplete(this).ifPresent(SourceCurrents.this::add);
-    }
-  }
-
-  /** Spikes as {@code step << 32 | neuron}. */
-  private final class Spikes implements SpikeObserver {
-    private long[] spikes = new long[64];
-    private int count;
+  /** Spikes that are read step by step. */
+  private static final class Spikes {
+    private final SimulatedSpikes spikes;
     private int next;
 
-    @Override
-    public void stepped(int step, RangeView view) {
-      for (int spike = 0; spike < view.spikeCount(); spike++) {
-        add(step, view.spikingNeuron(spike));
-      }
-    }
-
-    private void add(int step, int neuron) {
-      if (begin[neuron] < begin[neuron + 1]) {
-        spikes = count == spikes.length ? Arrays.copyOf(spikes, 2 * count) : spikes;
-        spikes[count++] = (long) step << 32 | neuron;
-      }
+    Spikes(SimulatedSpikes spikes) {
+      this.spikes = spikes;
     }
 
     /** Counts the spikes of a step, and marks their neurons. The steps must come in ascending order. */
-    private void count(int step, int[] counts, BitSet fired) {
-      for (; next < count && spikes[next] >>> 32 == step; next++) {
-        counts[(int) spikes[next]]++;
-        fired.set((int) spikes[next]);
+    void count(int step, int[] counts, BitSet fired) {
+      for (; next < spikes.size() && spikes.steps()[next] == step; next++) {
+        counts[spikes.neurons()[next]]++;
+        fired.set(spikes.neurons()[next]);
       }
     }
   }
 
-  /** Adds a trial to its batch, and returns the batch if this was its last one. */
-  private synchronized Optional<List<Trial>> takeIfComplete(Trial trial) {
+  /** Adds a trial to the batch with this number, and returns the batch if this was its last one. */
+  private synchronized Optional<List<List<Spikes>>> takeIfComplete(int number, List<Spikes> trial) {
     trials++;
-    List<Trial> batch = batches.computeIfAbsent(trial.batch, _ -> new ArrayList<>());
+    List<List<Spikes>> batch = batches.computeIfAbsent(number, _ -> new ArrayList<>());
     batch.add(trial);
-    return batch.size() < BATCH_TRIALS ? Optional.empty() : Optional.ofNullable(batches.remove(trial.batch));
+    return batch.size() < BATCH_TRIALS ? Optional.empty() : Optional.ofNullable(batches.remove(number));
   }
 
-  private void add(List<Trial> batch) {
-    List<Spikes> lists = batch.stream().flatMap(trial -> trial.ranges.stream()).toList();
+  private void add(List<List<Spikes>> batch) {
+    List<Spikes> lists = batch.stream().flatMap(List::stream).toList();
     int[] counts = new int[begin.length];
     SynapseConstants constants = model.constants().synapses();
     double[] current = new double[areas.size() * chosen.length];

@@ -1,8 +1,6 @@
 package io.entrain.training.metrics;
 
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
-import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.SimulatedSpikes;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.IoFailures;
 import java.io.IOException;
@@ -12,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -58,50 +55,14 @@ public final class SpikeLog implements AutoCloseable {
     }
   }
 
-  /** Returns the observer of a trial, counted from 0. The network must have a single partition. */
-  public TrialObserver observer(int trial) {
-    return _ -> new Recorder(trial);
-  }
-
-  private final class Recorder implements SpikeObserver {
-    private final int trial;
-    private int[] stepOfSpike = new int[CHUNK / 16];
-    private int[] neurons = new int[stepOfSpike.length];
-    private int length;
-
-    private Recorder(int trial) {
-      this.trial = trial;
-    }
-
-    @Override
-    public void stepped(int step, RangeView view) {
-      for (int spike = 0; spike < view.spikeCount(); spike++) {
-        int neuron = view.spikingNeuron(spike);
-        if (chosen[neuron]) {
-          stepOfSpike[length] = step;
-          neurons[length++] = neuron;
-          if (length == CHUNK) {
-            flush();
-          } else if (length == neurons.length) {
-            stepOfSpike = Arrays.copyOf(stepOfSpike, 2 * length);
-            neurons = Arrays.copyOf(neurons, 2 * length);
-          }
-        }
-      }
-    }
-
-    @Override
-    public void ended(RangeView view) {
-      flush();
-    }
-
-    private void flush() {
-      if (length > 0) {
-        ByteBuffer bytes = ByteBuffer.allocate(2 * length * Integer.BYTES);
-        bytes.asIntBuffer().put(stepOfSpike, 0, length).put(neurons, 0, length);
-        append(trial, length, bytes);
-        length = 0;
-      }
+  /** Adds the spikes of a trial, which is counted from 0. */
+  public void add(int trial, SimulatedSpikes spikes) {
+    SimulatedSpikes kept = spikes.ofNeurons(neuron -> chosen[neuron]);
+    for (int first = 0; first < kept.size(); first += CHUNK) {
+      int length = Math.min(CHUNK, kept.size() - first);
+      ByteBuffer bytes = ByteBuffer.allocate(2 * length * Integer.BYTES);
+      bytes.asIntBuffer().put(kept.steps(), first, length).put(kept.neurons(), first, length);
+      append(trial, length, bytes);
     }
   }
 

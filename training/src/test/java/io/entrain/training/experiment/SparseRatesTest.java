@@ -6,6 +6,7 @@ import io.entrain.config.Precision;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import io.entrain.input.SparseRates;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import io.entrain.training.checkpoint.ExperimentDigest;
@@ -74,7 +75,7 @@ class SparseRatesTest {
         }
         assertThat(stored[task]).isEqualTo(expected);
         assertThat(held).isEqualTo(expected);
-        assertThat(read.get(task).digest(5)).isEqualTo(ExperimentDigest.of(5, dense))
+        assertThat(ExperimentDigest.of(5, read.get(task))).isEqualTo(ExperimentDigest.of(5, dense))
             .isEqualTo(ExperimentDigest.of(5, read.get(task).toTable()));
       }
     }

@@ -2,6 +2,7 @@ package io.entrain.training.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.input.TargetCorrelation;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Optional;
@@ -16,20 +17,22 @@ final class TestCorrelationsTest {
 
   @Test
   void shouldDistinguishSingleTrialsFromTheirMean() {
-    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
-    sums.add(currents(2, 1, 4, 3), BOTH);
-    sums.add(currents(0, 3, 2, 5), BOTH);
-    TestCorrelations correlations = sums.correlations(_ -> true, Optional.empty());
+    NeuronTable targets = targets(1);
+    ConditionSums.Builder sums = new ConditionSums.Builder(targets);
+    sums.add(currents(2, 1, 4, 3));
+    sums.add(currents(0, 3, 2, 5));
+    TestCorrelations correlations = TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty());
     assertThat(correlations.singleTrials()[0]).isCloseTo((0.6 + 7 / Math.sqrt(65)) / 2, within(1e-12));
     assertThat(correlations.meanOfTrials()[0]).isCloseTo(1, within(1e-9));
   }
 
   @Test
   void shouldMeasureCurrentsOfAnyUnit() {
-    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1e-12));
-    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12), BOTH);
-    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12), BOTH);
-    TestCorrelations correlations = sums.correlations(_ -> true, Optional.empty());
+    NeuronTable targets = targets(1e-12);
+    ConditionSums.Builder sums = new ConditionSums.Builder(targets);
+    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12));
+    sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12));
+    TestCorrelations correlations = TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty());
     assertThat(correlations.meanOfTrials()[0]).isCloseTo(0.8, within(1e-9));
     assertThat(correlations.explained().orElseThrow().shares()[0]).isCloseTo(1 - 2 / 5.0, within(1e-6));
   }
@@ -37,25 +40,29 @@ final class TestCorrelationsTest {
   /** The noise of the trials, 1 in each row, is not part of the error. */
   @Test
   void shouldTakeTheNoiseOfTrialsOutOfTheExplainedVariance() {
-    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
-    sums.add(currents(2, 1, 4, 3), BOTH);
-    sums.add(currents(0, 3, 2, 5), BOTH);
-    assertThat(sums.correlations(_ -> true, Optional.empty()).explained().orElseThrow().errors()[0]).isCloseTo(-1, within(1e-6));
+    NeuronTable targets = targets(1);
+    ConditionSums.Builder sums = new ConditionSums.Builder(targets);
+    sums.add(currents(2, 1, 4, 3));
+    sums.add(currents(0, 3, 2, 5));
+    assertThat(TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty()).explained().orElseThrow().errors()[0])
+        .isCloseTo(-1, within(1e-6));
   }
 
   @Test
   void shouldNotKnowTheExplainedVarianceAfterOneTrial() {
-    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
-    sums.add(currents(1, 2, 3, 4), BOTH);
-    assertThat(sums.correlations(_ -> true, Optional.empty()).explained()).isEmpty();
+    NeuronTable targets = targets(1);
+    ConditionSums.Builder sums = new ConditionSums.Builder(targets);
+    sums.add(currents(1, 2, 3, 4));
+    assertThat(TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty()).explained()).isEmpty();
   }
 
   @Test
   void shouldLeaveOutNeuronsThatAreNotTrainedOrConstant() {
-    TestCorrelations.Sums sums = new TestCorrelations.Sums(targets(1));
-    sums.add(currents(2, 1, 4, 3), BOTH);
-    assertThat(sums.correlations(neuron -> neuron > 0, Optional.empty()).singleTrials()).containsOnly(Double.NaN);
-    assertThat(sums.correlations(neuron -> neuron > 0, Optional.empty()).meanOfTrials()).containsOnly(Double.NaN);
+    NeuronTable targets = targets(1);
+    ConditionSums.Builder sums = new ConditionSums.Builder(targets);
+    sums.add(currents(2, 1, 4, 3));
+    assertThat(TestCorrelations.of(sums.build(), targets, neuron -> neuron > 0, Optional.empty()).singleTrials()).containsOnly(Double.NaN);
+    assertThat(TestCorrelations.of(sums.build(), targets, neuron -> neuron > 0, Optional.empty()).meanOfTrials()).containsOnly(Double.NaN);
   }
 
   @Test

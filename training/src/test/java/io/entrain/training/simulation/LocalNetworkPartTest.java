@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.LocalSpikeExchange;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.NetworkPartLostException;
+import io.entrain.engine.simulation.PartitionFactory;
 import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
@@ -111,13 +113,15 @@ class LocalNetworkPartTest {
   }
 
   @Test
-  void shouldShareItsWeightsWithAReplica() {
-    LocalNetworkPart part = OnProcessors.withoutLearning(model, 2);
-    LocalNetworkPart replica = part.replica();
-    int neuron = IntStream.range(0, model.neurons()).filter(i -> part.learned().inDegree(i) > 0).findFirst().orElseThrow();
-    RealArray weights = RealArray.allocate(part.learned().weights().precision(), part.learned().inDegree(neuron));
-    part.learned().weights().set(neuron, weights, 0, weights.length());
-    assertThat(WeightDigest.of(replica.learned())).isEqualTo(WeightDigest.of(part.learned()))
+  void shouldShareItsWeightsWithACopyFromTheSameFactory() {
+    PartitionFactory factory = Backend.processors().partitions(model);
+    NeuronRange all = new NeuronRange(0, model.neurons());
+    LearnedState first = factory.withoutLearning(all, 0).learned();
+    LearnedState second = factory.withoutLearning(all, 1).learned();
+    int neuron = IntStream.range(0, model.neurons()).filter(i -> first.inDegree(i) > 0).findFirst().orElseThrow();
+    RealArray weights = RealArray.allocate(first.weights().precision(), first.inDegree(neuron));
+    first.weights().set(neuron, weights, 0, weights.length());
+    assertThat(WeightDigest.of(second)).isEqualTo(WeightDigest.of(first))
         .isNotEqualTo(WeightDigest.of(OnProcessors.withoutLearning(model, 1).learned()));
   }
 

@@ -1,11 +1,10 @@
-package io.entrain.training.experiment;
+package io.entrain.input;
 
 import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
-import io.entrain.training.checkpoint.ExperimentDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -25,7 +24,7 @@ public record SparseRates(int neurons, Row[] rows) {
   /** The neurons of one row whose rate is not 0, in ascending order, and their rates. */
   public record Row(int[] neurons, RealArray ratesHz) {
     /** Writes the rates of all neurons to {@code buffer} and returns it, unless the row has them all and can return its own. */
-    RealArray dense(RealArray buffer) {
+    public RealArray dense(RealArray buffer) {
       if (neurons.length == buffer.length()) {
         return ratesHz;
       }
@@ -60,7 +59,7 @@ public record SparseRates(int neurons, Row[] rows) {
   }
 
   /** The table whose rows a function returns, in ascending order and with the rates of all neurons. It may reuse its array. */
-  static SparseRates ofRows(int neurons, int count, IntFunction<RealArray> dense) {
+  public static SparseRates ofRows(int neurons, int count, IntFunction<RealArray> dense) {
     Row[] rows = new Row[count];
     int[] found = new int[neurons];
     int[] firing = {};
@@ -141,11 +140,5 @@ public record SparseRates(int neurons, Row[] rows) {
     Row[] rows = new Row[first.rows.length];
     Arrays.setAll(rows, row -> first.weightedSum(tables.stream().map(table -> table.rows[row]).toList(), shares));
     return new SparseRates(first.neurons, rows);
-  }
-
-  /** The digest of the table with its zeros; {@code firstRow} is the number of rows of earlier tables. */
-  long digest(long firstRow) {
-    return Parallel
-        .sum(rows.length, row -> ExperimentDigest.ofRow(firstRow + row, 0, rows[row].dense(RealArray.allocate(precision(), neurons))));
   }
 }

@@ -1,4 +1,4 @@
-package io.entrain.training.experiment;
+package io.entrain.input;
 
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
@@ -8,7 +8,7 @@ import io.entrain.engine.linalg.RealArray;
  * integral of its rate; the neuron fires whenever it reaches 1. So the number of spikes in any period differs from its expectation by less
  * than one. Not thread-safe.
  */
-final class RegularSpikes {
+final class RegularSpikes implements InputFiring {
   private final TimeConfig time;
   private final SparseRates rates;
   private final double[] initialPhases;
@@ -32,8 +32,8 @@ final class RegularSpikes {
     increments = new double[initialPhases.length];
   }
 
-  /** Writes the neurons that fire in a step, ascending, and returns their number. Steps may come in any order; ascending is fastest. */
-  int draw(int step, int[] firing) {
+  @Override
+  public int draw(int step, int[] firing) {
     if (step <= lastStep) {
       System.arraycopy(initialPhases, 0, phases, 0, phases.length);
       lastStep = time.silentSteps();

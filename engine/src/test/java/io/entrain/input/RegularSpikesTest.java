@@ -1,4 +1,4 @@
-package io.entrain.training.experiment;
+package io.entrain.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,11 +1,11 @@
-package io.entrain.training.metrics;
+package io.entrain.engine.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
-import io.entrain.engine.simulation.RunningCorrelation;
+import io.entrain.input.TargetCorrelation;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Random;
