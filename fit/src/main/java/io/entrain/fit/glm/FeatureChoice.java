@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /** Lists the features that a regression may use. Each comes coarse and fine, so that their penalties choose the resolution. */
 final class FeatureChoice {
   /** A motor area leads a movement, so a time series is also read ahead. */
-  static final double AHEAD_S = 0.25;
+  private static final double AHEAD_S = 0.25;
   private static final double[] COPIES_S = {AHEAD_S, 0.1875, 0.125, 0.0625, 0, -0.0625, -0.125, -0.25};
 
   /** The intervals of the splines of the time. */
@@ -86,10 +86,15 @@ final class FeatureChoice {
     double[] timesS = SignalModel.centresS(layout.timing());
     for (int intervals : new int[] {COARSE, FINE_HISTORY}) {
       SignalFeatures history = new SignalFeatures(Kind.HISTORY, signal, column, List.of(), intervals, 0, 1, 1);
-      SignalCode alone = new SignalCode(layout, List.of(history));
-      double largest = trials.stream().mapToDouble(trial -> alone.largest(trial.signals().values(), timesS)).max().orElseThrow();
-      addWithConditions(history.with(0, 1, 1 / Math.max(layout.reading(signal).eventSize(), largest)));
+      addWithConditions(scaledToEvents(history, layout, trials, timesS));
     }
+  }
+
+  /** Scales features of events so that they are at most 1 at some times of these trials, and at most 1 after a single event. */
+  static SignalFeatures scaledToEvents(SignalFeatures unscaled, SignalLayout layout, List<SignalTrial> trials, double[] timesS) {
+    SignalCode alone = new SignalCode(layout, List.of(unscaled));
+    double largest = trials.stream().mapToDouble(trial -> alone.largest(trial.signals().values(), timesS)).max().orElseThrow();
+    return unscaled.with(0, 1, 1 / Math.max(layout.reading(unscaled.signal()).eventSize(), largest));
   }
 
   private void addTuning(int signal, List<Integer> columns) {

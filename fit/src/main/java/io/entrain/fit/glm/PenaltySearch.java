@@ -47,7 +47,7 @@ final class PenaltySearch {
       for (SessionSamples.Block block : session.half(half)) {
         double[] counts = session.counts(block, tile);
         Arrays.setAll(counts, i -> Double.isNaN(counts[i]) ? 0 : (counts[i] - means[i % TILE]) / Math.sqrt(means[i % TILE]));
-        block.transposed().addProduct(counts, sums);
+        block.ofBins().addProduct(counts, sums);
       }
       return sums;
     }));

@@ -3,51 +3,63 @@ package io.entrain.fit.glm;
 import static io.entrain.fit.glm.Predictors.TILE;
 
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * Finds the weights w of the units of one tile by nonlinear conjugate gradients, with the Hessian at w = 0 as the preconditioner.
+ * Finds the weights w of the units of one tile by nonlinear conjugate gradients.
  *
- * <pre>expected count = mean exp(X w), and w minimises sum(expected - count log expected) + mean sum(penalty w^2) / 2</pre>
+ * <pre>
+ * expected count = sum over the parts of a bin of link(X w)
+ * w minimises sum(expected - count log expected) + strength sum(penalty w^2) / 2
+ * </pre>
  */
-final class PoissonRegression {
+public final class PoissonRegression {
   private static final int MAX_ITERATIONS = 40;
 
   /** The search ends when a step gains less than this share of what all steps have gained. */
   private static final double TOLERANCE = 2e-4;
 
-  /** No step changes the logarithm of a rate by more, since the curvature holds only nearby. */
+  /** No step raises the logarithm of a rate by more, since the curvature holds only nearby. */
   private static final double MAX_CHANGE = 2;
 
-  private final SessionSamples session;
+  /** How the drive X w of each unit of the tile gives its expected count. */
+  public interface Link {
+    double expected(int unit, double drive);
+
+    /** The derivative of the logarithm of the expected count. */
+    double logSlope(int unit, double drive);
+
+    /** The factor of the penalties of a unit: about the mean of expected count times the square of the log slope, in a whole bin. */
+    double strength(int unit);
+  }
+
+  /** Some bins. The predictors have a row for each part of each bin. {@code counts}: a tile; NaN where a unit was not observed. */
+  public record Block(Predictors predictors, Predictors transposed, double[] counts) {}
+
+  private final List<Block> blocks;
+  private final Link link;
   private final double[] penalties;
-  private final double[] means;
   private final double[] weights;
 
-  /** For each block, the counts and their expectations. Both are 0 where a unit was not observed. */
-  private final double[][] counts;
+  /** For each block, X w and the derivative of the expected count in each part, and the expected count in each bin. */
+  private final double[][] drives;
+  private final double[][] derivatives;
   private final double[][] expected;
 
-  private PoissonRegression(SessionSamples session, int tile, double[] penalties) {
-    this.session = session;
-    this.penalties = penalties;
-    means = session.means.get(tile);
-    weights = new double[session.size * TILE];
-    counts = session.blocks.stream().map(block -> session.counts(block, tile)).toArray(double[][]::new);
-    expected = Arrays.stream(counts).map(own -> Vectors.of(own.length, i -> Double.isNaN(own[i]) ? 0 : means[i % TILE]))
-        .toArray(double[][]::new);
-    Arrays.stream(counts).forEach(own -> Arrays.setAll(own, i -> Double.isNaN(own[i]) ? 0 : own[i]));
+  /** {@code start}: the first weights, which are not changed. */
+  public PoissonRegression(List<Block> blocks, Link link, double[] penalties, double[] start) {
+    this.blocks = blocks;
+    this.link = link;
+    this.penalties = Vectors.of(start.length, i -> link.strength(i % TILE) * penalties[i / TILE]);
+    weights = start.clone();
+    drives = blocks.stream().map(block -> block.predictors.times(start)).toArray(double[][]::new);
+    derivatives = Arrays.stream(drives).map(own -> new double[own.length]).toArray(double[][]::new);
+    expected = blocks.stream().map(block -> new double[block.counts.length]).toArray(double[][]::new);
   }
 
-  /** The weights of each tile of a session. */
-  static List<double[]> solve(SessionSamples session, double[] penalties) {
-    Predictors inverse = Predictors.inverse(session.gram, penalties);
-    return Parallel.map(session.means.size(), tile -> new PoissonRegression(session, tile, penalties).solve(inverse));
-  }
-
-  private double[] solve(Predictors inverse) {
+  /** Returns the weights. {@code inverse}: the preconditioner, which is the inverse of X'X plus the penalties. */
+  public double[] solve(Predictors inverse) {
     double[] direction = new double[weights.length];
     double[] lastDescent = new double[weights.length];
     double[] lastNorms = new double[TILE];
@@ -73,36 +85,74 @@ final class PoissonRegression {
     return weights;
   }
 
+  private int parts(int block) {
+    return drives[block].length / expected[block].length;
+  }
+
   /** The negative gradient. */
   private double[] descent() {
-    double[] descent = Vectors.of(weights.length, i -> -means[i % TILE] * penalties[i / TILE] * weights[i]);
-    for (int block = 0; block < counts.length; block++) {
-      session.blocks.get(block).transposed().addProduct(Vectors.difference(counts[block], expected[block]), descent);
+    double[] descent = Vectors.of(weights.length, i -> -penalties[i] * weights[i]);
+    for (int block = 0; block < blocks.size(); block++) {
+      blocks.get(block).transposed.addProduct(errors(block), descent);
     }
     return descent;
   }
 
-  /** Takes a Newton step along the direction of each unit, and returns the expected gain of all. */
+  /** Renews the expectations of a block, and returns the derivative of the log-likelihood with respect to each drive. */
+  private double[] errors(int block) {
+    double[] counts = blocks.get(block).counts;
+    double[] errors = new double[drives[block].length];
+    int parts = parts(block);
+    for (int bin = 0; bin < counts.length; bin++) {
+      if (Double.isNaN(counts[bin])) {
+        continue;
+      }
+      int unit = bin % TILE;
+      int first = (bin - unit) * parts + unit;
+      double sum = Double.MIN_NORMAL;
+      for (int i = first; i < first + parts * TILE; i += TILE) {
+        double own = link.expected(unit, drives[block][i]);
+        derivatives[block][i] = own * link.logSlope(unit, drives[block][i]);
+        sum += own;
+      }
+      expected[block][bin] = sum;
+      for (int i = first; i < first + parts * TILE; i += TILE) {
+        errors[i] = derivatives[block][i] / sum * (counts[bin] - sum);
+      }
+    }
+    return errors;
+  }
+
+  /** Takes a step of Fisher scoring along the direction of each unit, and returns the expected gain of all. */
   private double step(double[] direction, double[] slopes) {
-    double[] curvatures = dots(direction, Vectors.of(direction.length, i -> means[i % TILE] * penalties[i / TILE] * direction[i]));
+    double[] curvatures = dots(direction, Vectors.of(direction.length, i -> penalties[i] * direction[i]));
     double[] largest = new double[TILE];
-    double[][] changes = session.blocks.stream().map(block -> block.predictors().times(direction)).toArray(double[][]::new);
+    double[][] changes = blocks.stream().map(block -> block.predictors.times(direction)).toArray(double[][]::new);
     for (int block = 0; block < changes.length; block++) {
-      for (int i = 0; i < changes[block].length; i++) {
-        double change = changes[block][i];
-        curvatures[i % TILE] += expected[block][i] * change * change;
-        largest[i % TILE] = Math.max(largest[i % TILE], change);
+      double[] ofCounts = new double[changes[block].length];
+      for (int i = 0; i < ofCounts.length; i++) {
+        ofCounts[i] = derivatives[block][i] * changes[block][i];
+        largest[i % TILE] = Math.max(largest[i % TILE], link.logSlope(i % TILE, drives[block][i]) * changes[block][i]);
+      }
+      double[] ofBins = BinSampling.sums(ofCounts, parts(block));
+      for (int bin = 0; bin < ofBins.length; bin++) {
+        curvatures[bin % TILE] += ofBins[bin] == 0 ? 0 : ofBins[bin] * ofBins[bin] / expected[block][bin];
       }
     }
     double[] lengths =
         Vectors.of(TILE, unit -> slopes[unit] > 0 ? Math.min(slopes[unit] / curvatures[unit], MAX_CHANGE / largest[unit]) : 0);
-    Arrays.setAll(weights, i -> weights[i] + lengths[i % TILE] * direction[i]);
+    addScaled(weights, direction, lengths);
     for (int block = 0; block < changes.length; block++) {
-      for (int i = 0; i < changes[block].length; i++) {
-        expected[block][i] *= StrictMath.exp(lengths[i % TILE] * changes[block][i]);
-      }
+      addScaled(drives[block], changes[block], lengths);
     }
     return Vectors.dot(lengths, slopes) / 2;
+  }
+
+  /** Adds each column of a tile, times its own factor, to another tile. */
+  private static void addScaled(double[] sums, double[] tile, double[] factors) {
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] += factors[i % TILE] * tile[i];
+    }
   }
 
   /** The scalar product of each column of two tiles. */

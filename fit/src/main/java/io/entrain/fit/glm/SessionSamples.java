@@ -25,8 +25,14 @@ final class SessionSamples {
   /** Added to the spikes of each unit, so that a silent one has a logarithm of its rate. */
   private static final double PRIOR_SPIKES = 0.5;
 
-  /** {@code half}: 0, 1 or {@link TrialSplit#DROPPED}. */
-  record Block(int half, List<SignalTrial> trials, Predictors predictors, Predictors transposed) {}
+  /**
+   * Some trials.
+   *
+   * @param half 0, 1 or {@link TrialSplit#DROPPED}
+   * @param predictors a row for each part of each bin
+   * @param ofBins the means of the predictors in each bin, transposed
+   */
+  record Block(int half, List<SignalTrial> trials, Predictors predictors, Predictors transposed, Predictors ofBins) {}
 
   final List<Block> blocks;
   final int size;
@@ -42,11 +48,10 @@ final class SessionSamples {
   /** X'X of all trials. */
   final double[][] gram;
 
-  SessionSamples(SignalCode code, List<SignalTrial> trials, int[] neurons) {
+  SessionSamples(SignalCode code, BinSampling sampling, List<SignalTrial> trials, int[] neurons) {
     this.neurons = neurons;
     size = code.size();
     timing = code.layout().timing();
-    double[] timesS = SignalModel.centresS(timing);
     int perBlock = Math.max(1, Math.min(BLOCK_SAMPLES / timing.rows(), trials.size() / MIN_BLOCKS));
     TrialSplit halves = TrialSplit.preferring(
         SignalTrial.overlap(trials, timing), trials.stream().mapToInt(SignalTrial::task).toArray(), 2,
@@ -56,11 +61,11 @@ final class SessionSamples {
         .map(block -> block.stream().mapToInt(Integer::intValue).toArray()).sorted(Comparator.comparingInt(block -> block[0])).toList();
     blocks = Parallel.map(members, block -> {
       List<SignalTrial> own = Arrays.stream(block).mapToObj(trials::get).toList();
-      Predictors predictors = Predictors
-          .of(
-              own.stream().flatMap(trial -> Arrays.stream(code.encode(trial.signals().values(), trial.task(), timesS)))
-                  .toArray(double[][]::new));
-      return new Block(halves.partOf(block[0]), own, predictors, predictors.transposed());
+      double[][] features = sampling.encode(code, own);
+      Predictors predictors = Predictors.of(features);
+      Predictors transposed = predictors.transposed();
+      Predictors ofBins = sampling.parts() == 1 ? transposed : Predictors.of(sampling.inBins(features)).transposed();
+      return new Block(halves.partOf(block[0]), own, predictors, transposed, ofBins);
     });
     grams = List.of(gram(0), gram(1));
     gram = gram(TrialSplit.DROPPED);
@@ -73,7 +78,7 @@ final class SessionSamples {
   }
 
   private double[][] gram(int half) {
-    return Predictors.gram(half(half).stream().map(Block::transposed).toList(), size);
+    return Predictors.gram(half(half).stream().map(Block::ofBins).toList(), size);
   }
 
   /** The counts of the units of a tile; NaN where they were not observed. */

@@ -8,32 +8,33 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.ConvertedRecording.Timing;
+import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
 import io.entrain.training.experiment.SignalFeatures.Kind;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Predicts the rate of each unit from the time, the condition and the signals of a trial. It knows only the training trials. */
 public final class SignalModel {
-  /** A signal is read ahead only if that adds this share to what all signals explain. */
-  private static final double MIN_SHARE_AHEAD = 0.03;
-
   /** A rate is at most so many times the mean one, since new signals may combine features that never occurred together. */
   private static final double MAX_LOG_FACTOR = 6;
 
   private static final int MIN_TRIALS = 8;
 
-  /** The weights of the units of a session, by tile. */
-  private record Units(int[] neurons, List<double[]> weights) {}
-
-  private final SignalCode code;
   private final List<SignalTrial> trials;
-  private final List<Units> sessions = new ArrayList<>();
-  private final boolean[] ahead;
+  private final SignalCode code;
+  private final BinSampling sampling;
+
+  /** The features of the signals, without those that have no weights. */
+  private final SignalCode used;
+
+  /** The units of each session, and their weights by tile. */
+  private final List<int[]> neurons;
+  private final List<List<double[]>> weights;
   private final double[] meanRatesHz;
 
   /** Fits the regression. Without {@code withSignals}, it has only the time and the condition, and so is a smoothed PSTH. */
@@ -48,40 +49,29 @@ public final class SignalModel {
       throw new ConfigException(training.path() + ": learning signals needs at least " + MIN_TRIALS + " training trials in each session");
     }
     trials = ofSessions.stream().flatMap(List::stream).toList();
-    code = FeatureChoice.of(signals.layout(), trials, recording.tasks().size()).select(each -> withSignals || each.kind() == Kind.TIME);
-    List<SessionSamples> samples = IntStream.range(0, recorded.size())
-        .mapToObj(i -> new SessionSamples(code, ofSessions.get(i), recorded.get(i).part().neurons())).toList();
-    PenaltySearch search = new PenaltySearch(code, samples);
-    ahead = new boolean[signals.layout().signals().size()];
-    double[] penalties = search.search();
-    if (code.features().stream().anyMatch(each -> each.aheadS() > 0)) {
-      chooseAhead(search, penalties);
-    }
-    double[] chosen = search.ofFeatures(without(penalties, this::isLeftOut));
+    neurons = recorded.stream().map(session -> session.part().neurons()).toList();
+    SignalCode all = FeatureChoice.of(signals.layout(), trials, recording.tasks().size());
+    Glm glm = withSignals ? withFilters(all, ofSessions) : new Glm(all.select(each -> each.kind() == Kind.TIME), ofSessions, neurons);
+    code = glm.code;
+    sampling = glm.sampling;
+    used = code.select(each -> each.signal() >= 0 && !glm.isLeftOut(each));
+    weights = glm.weights;
     meanRatesHz = new double[recording.neurons().rows()];
-    for (SessionSamples session : samples) {
-      sessions.add(new Units(session.neurons, PoissonRegression.solve(session, chosen)));
+    for (SessionSamples session : glm.sessions) {
       for (int unit = 0; unit < session.neurons.length; unit++) {
         meanRatesHz[session.neurons[unit]] = session.means.get(unit / TILE)[unit % TILE] / code.layout().timing().binWidthS();
       }
     }
   }
 
-  private void chooseAhead(PenaltySearch search, double[] penalties) {
-    double all = search.validate(penalties).explained();
-    double bySignals = all - search.validate(without(penalties, each -> each.signal() >= 0)).explained();
-    code.features().stream().filter(each -> each.aheadS() > 0).mapToInt(SignalFeatures::signal).distinct().forEach(signal -> {
-      double added = all - search.validate(without(penalties, each -> each.signal() == signal && each.aheadS() > 0)).explained();
-      ahead[signal] = bySignals > MIN_SHARE_AHEAD * Math.abs(all) && added > MIN_SHARE_AHEAD * bySignals;
-    });
-  }
-
-  private double[] without(double[] penalties, Predicate<SignalFeatures> excluded) {
-    return Vectors.of(penalties.length, set -> excluded.test(code.features().get(set)) ? PenaltySearch.EXCLUDED : penalties[set]);
-  }
-
-  private boolean isLeftOut(SignalFeatures features) {
-    return features.aheadS() > 0 && !ahead[features.signal()];
+  /** The squares come second, because the exponential of a linear filter would pass for one. */
+  private Glm withFilters(SignalCode unfiltered, List<List<SignalTrial>> ofSessions) {
+    Glm glm = new Glm(unfiltered, ofSessions, neurons);
+    for (Kind kind : List.of(Kind.FILTER, Kind.SQUARE_FILTER)) {
+      SignalCode filtered = new FilterChoice(glm, trials).withFilters(kind);
+      glm = filtered.equals(glm.code) ? glm : new Glm(filtered, ofSessions, neurons);
+    }
+    return glm;
   }
 
   /** The centres of the bins, s after the beginning of the window. */
@@ -94,40 +84,80 @@ public final class SignalModel {
     return trials;
   }
 
-  /** All features of the signals that the regression uses, with their delayed copies. */
+  /** All features of the signals that the regression uses, with their delayed copies, and the input neurons for its filters. */
   public SignalCode copies() {
-    return code.select(each -> each.signal() >= 0 && !isLeftOut(each));
+    Stream<SignalFeatures> unfiltered = used.features().stream().filter(each -> each.filter().isEmpty());
+    return new SignalCode(code.layout(), Stream.concat(unfiltered, FilterChoice.inputs(used, trials).stream()).toList());
   }
 
   /** Only the present: the events themselves, and the newest value of each time series that the regression uses. */
   public SignalCode presentValues() {
-    List<SignalFeatures> present = code.features().stream().filter(each -> each.signal() >= 0 && each.aheadS() == 0)
-        .filter(each -> each.conditions() == 1).map(
-            each -> each.kind() == Kind.VALUE
-                ? each.with(ahead[each.signal()] ? FeatureChoice.AHEAD_S : 0, 1, 1)
-                : new SignalFeatures(
-                    Kind.EVENT, each.signal(), each.columns(), List.of(), 0, 0, 1, 1 / code.layout().reading(each.signal()).eventSize()))
-        .distinct().toList();
+    List<SignalFeatures> present = used.features().stream().filter(each -> each.aheadS() == 0 && each.conditions() == 1)
+        .flatMap(each -> switch (each.kind()) {
+          case VALUE -> Stream.of(each.with(aheadS(each.signal()), 1, 1));
+          case HISTORY -> Stream.of(events(each, 0), events(each, aheadS(each.signal())));
+          default -> Stream.<SignalFeatures>empty();
+        }).distinct().toList();
     return new SignalCode(code.layout(), present);
+  }
+
+  private SignalFeatures events(SignalFeatures history, double aheadS) {
+    double scale = 1 / code.layout().reading(history.signal()).eventSize();
+    return new SignalFeatures(Kind.EVENT, history.signal(), history.columns(), List.of(), 0, aheadS, 1, scale);
+  }
+
+  /** How far the regression reads a signal ahead. */
+  private double aheadS(int signal) {
+    return used.features().stream().filter(each -> each.signal() == signal)
+        .mapToDouble(each -> each.filter().map(lags -> -lags.first() * SignalLayout.STEP_S).orElse(each.aheadS())).reduce(0, Math::max);
+  }
+
+  /** The names of the signals that the units lead, so that they are read before they happen. */
+  public List<String> signalsAhead() {
+    List<SignalLayout.Signal> signals = code.layout().signals();
+    return IntStream.range(0, signals.size()).filter(signal -> aheadS(signal) > 0).mapToObj(signal -> signals.get(signal).name()).toList();
+  }
+
+  /** The filters of all units for each channel of each signal, in the order of the layout. */
+  public List<SignalFilter> filters() {
+    return SignalFilter.all(code, trials, this::drives);
+  }
+
+  /** The mean rates of all units in the bins of a trial, {@code [bin][unit]}. */
+  public double[][] ratesHz(SignalTrial trial, int condition) {
+    double[][] rates = logRates(sampling.encode(code, trial, condition));
+    Arrays.stream(rates).forEach(part -> Arrays.setAll(part, unit -> StrictMath.exp(part[unit])));
+    return sampling.inBins(rates);
   }
 
   /** The rates of all units at ascending times of a trial, {@code [time][unit]}, as natural logarithms of Hz. */
   public double[][] logRates(SignalTrial trial, int condition, double[] timesS) {
-    Predictors predictors = Predictors.of(code.encode(trial.signals().values(), condition, timesS));
-    double[][] logRates = new double[timesS.length][meanRatesHz.length];
-    for (Units units : sessions) {
-      for (int tile = 0; tile < units.weights.size(); tile++) {
-        double[] logFactors = predictors.times(units.weights.get(tile));
-        for (int column = 0; column < Math.min(TILE, units.neurons.length - tile * TILE); column++) {
-          int neuron = units.neurons[tile * TILE + column];
-          double logMean = StrictMath.log(meanRatesHz[neuron]);
-          for (int time = 0; time < timesS.length; time++) {
-            logRates[time][neuron] = logMean + Math.min(MAX_LOG_FACTOR, logFactors[time * TILE + column]);
+    return logRates(code.encode(trial.signals().values(), condition, timesS));
+  }
+
+  private double[][] logRates(double[][] features) {
+    double[] logMeans = Vectors.of(meanRatesHz.length, unit -> meanRatesHz[unit] > 0 ? StrictMath.log(meanRatesHz[unit]) : 0);
+    double[][] logRates = drives(features);
+    Arrays.stream(logRates).forEach(row -> Arrays.setAll(row, unit -> logMeans[unit] + Math.min(MAX_LOG_FACTOR, row[unit])));
+    return logRates;
+  }
+
+  /** The products of some rows of features with the weights, {@code [row][unit]}. */
+  private double[][] drives(double[][] features) {
+    Predictors predictors = Predictors.of(features);
+    double[][] drives = new double[features.length][meanRatesHz.length];
+    for (int session = 0; session < neurons.size(); session++) {
+      int[] units = neurons.get(session);
+      for (int tile = 0; tile < weights.get(session).size(); tile++) {
+        double[] products = predictors.times(weights.get(session).get(tile));
+        for (int column = 0; column < Math.min(TILE, units.length - tile * TILE); column++) {
+          for (int row = 0; row < features.length; row++) {
+            drives[row][units[tile * TILE + column]] = products[row * TILE + column];
           }
         }
       }
     }
-    return logRates;
+    return drives;
   }
 
   /** The mean rate of each unit in the training trials, Hz. The array is not copied. */

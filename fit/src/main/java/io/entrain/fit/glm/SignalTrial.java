@@ -2,10 +2,12 @@ package io.entrain.fit.glm;
 
 import io.entrain.attributes.Indices;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SessionPart;
+import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.TrialOverlap;
 import io.entrain.recordings.TrialSignals;
 import java.util.Arrays;
@@ -47,6 +49,12 @@ public record SignalTrial(int row, TrialSignals.Trial signals, SpikeTrains.Trial
 
   public int task() {
     return spikes.task();
+  }
+
+  /** The values of one channel of the signals in all steps. */
+  double[] course(SignalLayout layout, int column) {
+    int width = layout.width();
+    return Vectors.of(layout.steps(), step -> signals.values()[step * width + column]);
   }
 
   /** The number of spikes of some units of the session, {@code [bin * width + unit - first]}; NaN where a unit was not observed. */

@@ -15,6 +15,7 @@ public final class RateCurve {
   private final double highestLog;
   private final double[] inputs;
   private final double[] ratesHz;
+  private final double[] logSlopes;
 
   public RateCurve(TransferFunction cell) {
     double highestHz = cell.rateAboveRest(HIGHEST_INPUT);
@@ -22,6 +23,12 @@ public final class RateCurve {
     inputs = Vectors.of(
         POINTS, i -> cell.meanInput(Math.min(highestHz, StrictMath.exp(lowestLog + (highestLog - lowestLog) * i / (POINTS - 1)))));
     ratesHz = Vectors.of(POINTS, i -> cell.rate(inputs[0] + (inputs[POINTS - 1] - inputs[0]) * i / (POINTS - 1)));
+    double inputStep = (inputs[POINTS - 1] - inputs[0]) / (POINTS - 1);
+    logSlopes = Vectors.of(POINTS, i -> {
+      int lower = Math.max(0, i - 1);
+      int upper = Math.min(POINTS - 1, i + 1);
+      return StrictMath.log(Math.max(LOWEST_HZ, ratesHz[upper]) / Math.max(LOWEST_HZ, ratesHz[lower])) / ((upper - lower) * inputStep);
+    });
   }
 
   /** The mean input for a rate, of which this is the natural logarithm in Hz. */
@@ -30,7 +37,16 @@ public final class RateCurve {
   }
 
   public double rateHz(double input) {
-    return interpolate(ratesHz, (input - inputs[0]) / (inputs[POINTS - 1] - inputs[0]));
+    return interpolate(ratesHz, share(input));
+  }
+
+  /** The derivative of the logarithm of the rate. Beyond the tables it is that at their end, so that a regression finds its way back. */
+  double logSlope(double input) {
+    return interpolate(logSlopes, share(input));
+  }
+
+  private double share(double input) {
+    return (input - inputs[0]) / (inputs[POINTS - 1] - inputs[0]);
   }
 
   private static double interpolate(double[] table, double share) {

@@ -24,15 +24,15 @@ import io.entrain.training.experiment.SignalTrials;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.plugin.PluginLoader;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Completes a network that gets signals: gives its tasks their single trials, and all neurons synapses from the input neurons and the
- * hidden ones. The weights are a ridge regression of the targets on the spike traces that would occur if all neurons followed them.
+ * hidden ones. The weights are a regression of the targets on the spike traces that would occur if all neurons followed them.
  */
 public final class SignalStart {
   /** The targets have no noise, so more trials would add little. The GLM has learned from all of them. */
@@ -67,8 +67,8 @@ public final class SignalStart {
   /** The presynaptic neurons of every neuron: all inputs, and then the hidden neurons. */
   private final int[] sources;
 
-  /** The sampled spike traces of a trial, transposed; the targets at these times, by tile; and the targets that training gets. */
-  private record Samples(Predictors traces, List<double[]> tiles, double[] noise, NeuronTable targets) {}
+  /** What the regression gets of a trial, and the targets that training gets. */
+  private record Learned(SignalRegression.Samples samples, NeuronTable targets) {}
 
   private SignalStart(Draft draft, SignalModel model, SignalCode code) {
     this.draft = draft;
@@ -114,21 +114,27 @@ public final class SignalStart {
     int tasks = network.tasks().size();
     int perTask = Math.max(1, Math.min(MAX_TRIALS, MAX_TARGETS / time.targetRows() / neurons) / tasks);
     int stride = Math.ceilDiv(Math.min(all.size(), perTask * tasks) * time.feedForwardRows(), SAMPLES);
-    List<Samples> samples = new ArrayList<>();
-    List<TaskTables> tables = new ArrayList<>();
-    for (int task = 0; task < tasks; task++) {
-      int own = task;
-      List<SignalTrial> ofTask = all.stream().filter(trial -> trial.task() == own).toList();
-      if (ofTask.isEmpty()) {
-        throw new ConfigException("condition " + (task + 1) + " has no training trial, so its signals are not known");
-      }
-      List<SignalTrial> chosen = Arrays.stream(Vectors.evenlySpaced(ofTask.size(), perTask)).mapToObj(ofTask::get).toList();
-      int before = samples.size();
-      List<Samples> added = Parallel.map(chosen.size(), i -> samples(chosen.get(i), before + i, stride));
-      samples.addAll(added);
-      tables.add(means(task, chosen, added.stream().map(Samples::targets).toList()));
+    List<SignalTrial> chosen = IntStream.range(0, tasks).boxed().flatMap(task -> choose(all, task, perTask)).toList();
+    List<Learned> learned = Parallel.map(chosen.size(), i -> learned(chosen.get(i), i, stride));
+    SignalRegression regression = new SignalRegression(learned.stream().map(Learned::samples).toList());
+    boolean filtered = inputs.code().hasFilters();
+    List<double[]> weights = filtered ? regression.forRates(curves, draft::externalInput) : regression.forCurrents();
+    // Training lowers the squared error of the currents, and would undo a regression for the rates unless its currents are the targets.
+    List<NeuronTable> ofTrials =
+        filtered ? Parallel.map(chosen, trial -> currents(trial, weights)) : learned.stream().map(Learned::targets).toList();
+    List<TaskTables> tables = IntStream.range(0, tasks).mapToObj(task -> {
+      int[] own = Indices.where(chosen.size(), i -> chosen.get(i).task() == task);
+      return means(task, Arrays.stream(own).mapToObj(chosen::get).toList(), Arrays.stream(own).mapToObj(ofTrials::get).toList());
+    }).toList();
+    return new Experiment(config, network.model(), tables).withPlasticSynapses(synapses(weights));
+  }
+
+  private static Stream<SignalTrial> choose(List<SignalTrial> all, int task, int count) {
+    List<SignalTrial> ofTask = all.stream().filter(trial -> trial.task() == task).toList();
+    if (ofTask.isEmpty()) {
+      throw new ConfigException("condition " + (task + 1) + " has no training trial, so its signals are not known");
     }
-    return new Experiment(config, network.model(), tables).withPlasticSynapses(regression(samples));
+    return Arrays.stream(Vectors.evenlySpaced(ofTask.size(), count)).mapToObj(ofTask::get);
   }
 
   /** The task with the mean inputs and targets of its trials, and with these trials. */
@@ -150,63 +156,76 @@ public final class SignalStart {
     return NeuronTable.of(config.numerics().state(), time.targetRows(), neurons, formula);
   }
 
-  private Samples samples(SignalTrial trial, int number, int stride) {
+  /** The row of the inputs at whose end a row of the targets lies. */
+  private int inputRow(int targetRow) {
+    return Math.clamp(Math.round((targetRow + 1) * time.learnEveryMs() / rowMs) - 1, 0, time.feedForwardRows() - 1);
+  }
+
+  private Learned learned(SignalTrial trial, int number, int stride) {
     double[][] wanted = targets.of(trial);
-    SparseRates rates =
-        inputs
-            .replace(draft.network().tasks().get(trial.task()).feedForwardRates(), inputs.ratesHz(trial.signals().values(), trial.task()));
-    int feedForward = rates.neurons();
     int[] sampled = Indices.where(wanted.length, row -> (row + number) % Math.min(stride, wanted.length) == 0);
-    double[][] traces = new double[sampled.length][];
-    double[] trace = new double[sources.length];
+    double[][] traces = traces(trial, wanted, sampled);
+    int feedForward = config.population().feedForward();
     double[] noise = new double[sources.length];
-    double[] ratesPerMs = new double[sources.length];
-    for (int row = 0, next = 0; next < sampled.length; row++) {
-      Arrays.fill(ratesPerMs, 0);
-      rates.rows()[row].addTo(ratesPerMs, 1e-3);
-      for (int neuron = units; neuron < neurons; neuron++) {
-        // The current of a hidden neuron rises from 0 during the lead-in.
-        ratesPerMs[feedForward + neuron - units] = curves.get(neuron).rateHz(wanted[row][neuron]) / (row == 0 ? 2000 : 1000);
-      }
-      double kept = StrictMath.exp(-(rowMs + (row == 0 ? time.leadInMs() : 0)) / tauMs);
+    for (double[] trace : traces) {
       for (int source = 0; source < trace.length; source++) {
-        trace[source] = kept * trace[source] + (1 - kept) * ratesPerMs[source];
-      }
-      if (row == sampled[next]) {
-        traces[next++] = Vectors.of(trace.length, source -> trace[source] < NEGLIGIBLE ? 0 : trace[source]);
-        for (int source = 0; source < trace.length; source++) {
-          double spikes = source < feedForward ? REGULAR_NOISE * Math.min(trace[source], 1 / tauMs) : IRREGULAR_NOISE * trace[source];
-          noise[source] += spikes / tauMs;
-        }
+        double spikes = source < feedForward ? REGULAR_NOISE * Math.min(trace[source], 1 / tauMs) : IRREGULAR_NOISE * trace[source];
+        noise[source] += spikes / tauMs;
       }
     }
     List<double[]> tiles = IntStream.range(0, Math.ceilDiv(neurons, TILE)).mapToObj(tile -> Vectors.of(sampled.length * TILE, i -> {
       int neuron = tile * TILE + i % TILE;
       return neuron < neurons ? wanted[sampled[i / TILE]][neuron] - draft.externalInput(neuron) : 0;
     })).toList();
-    NeuronTable own = table((row, neuron) -> {
-      int nearest = (int) Math.round((row + 1) * time.learnEveryMs() / rowMs) - 1;
-      return wanted[Math.clamp(nearest, 0, wanted.length - 1)][neuron] - draft.externalInput(neuron);
-    });
-    return new Samples(Predictors.of(traces).transposed(), tiles, noise, own);
+    return new Learned(
+        new SignalRegression.Samples(sparse(traces).transposed(), tiles, noise),
+        table((row, neuron) -> wanted[inputRow(row)][neuron] - draft.externalInput(neuron)));
   }
 
-  /** The penalty on a weight is the variance that single spikes add to its trace, in all samples together. */
-  private SynapseTable regression(List<Samples> samples) {
-    double[] penalties = Vectors.of(sources.length, _ -> 1e-3);
-    samples.forEach(trial -> Vectors.addScaled(penalties, trial.noise, 1));
-    Predictors inverse = Predictors.inverse(Predictors.gram(samples.stream().map(Samples::traces).toList(), sources.length), penalties);
-    SynapseTable plastic = SynapseTable.fromSources(sources, neurons, config.numerics().state());
-    Parallel.forEach(Math.ceilDiv(neurons, TILE), tile -> {
-      double[] correlations = new double[sources.length * TILE];
-      samples.forEach(trial -> trial.traces.addProduct(trial.tiles.get(tile), correlations));
-      double[] solution = inverse.times(correlations);
-      for (int neuron = tile * TILE; neuron < Math.min(neurons, (tile + 1) * TILE); neuron++) {
-        for (int source = 0; source < sources.length; source++) {
-          plastic.weights().set(plastic.begin(neuron) + source, solution[source * TILE + neuron % TILE]);
-        }
+  /** The currents that some weights give in a trial. */
+  private NeuronTable currents(SignalTrial trial, List<double[]> weights) {
+    Predictors traces = sparse(traces(trial, targets.of(trial), IntStream.range(0, time.targetRows()).map(this::inputRow).toArray()));
+    List<double[]> tiles = weights.stream().map(traces::times).toList();
+    return table((row, neuron) -> tiles.get(neuron / TILE)[row * TILE + neuron % TILE]);
+  }
+
+  /** The spike traces at the ends of some rows of the inputs, which must not descend, if the hidden neurons get their wanted inputs. */
+  private double[][] traces(SignalTrial trial, double[][] wanted, int[] rows) {
+    SparseRates usual = draft.network().tasks().get(trial.task()).feedForwardRates();
+    SparseRates rates = inputs.replace(usual, inputs.ratesHz(trial.signals().values(), trial.task()));
+    double[][] traces = new double[rows.length][];
+    double[] trace = new double[sources.length];
+    double[] ratesPerMs = new double[sources.length];
+    for (int row = 0, next = 0; next < rows.length; row++) {
+      Arrays.fill(ratesPerMs, 0);
+      rates.rows()[row].addTo(ratesPerMs, 1e-3);
+      for (int neuron = units; neuron < neurons; neuron++) {
+        // The current of a hidden neuron rises from 0 during the lead-in.
+        ratesPerMs[rates.neurons() + neuron - units] = curves.get(neuron).rateHz(wanted[row][neuron]) / (row == 0 ? 2000 : 1000);
       }
-    });
+      double kept = StrictMath.exp(-(rowMs + (row == 0 ? time.leadInMs() : 0)) / tauMs);
+      for (int source = 0; source < trace.length; source++) {
+        trace[source] = kept * trace[source] + (1 - kept) * ratesPerMs[source];
+      }
+      while (next < rows.length && rows[next] == row) {
+        traces[next++] = trace.clone();
+      }
+    }
+    return traces;
+  }
+
+  private static Predictors sparse(double[][] traces) {
+    return Predictors
+        .of(Arrays.stream(traces).map(row -> Vectors.of(row.length, i -> row[i] < NEGLIGIBLE ? 0 : row[i])).toArray(double[][]::new));
+  }
+
+  private SynapseTable synapses(List<double[]> weights) {
+    SynapseTable plastic = SynapseTable.fromSources(sources, neurons, config.numerics().state());
+    for (int neuron = 0; neuron < neurons; neuron++) {
+      for (int source = 0; source < sources.length; source++) {
+        plastic.weights().set(plastic.begin(neuron) + source, weights.get(neuron / TILE)[source * TILE + neuron % TILE]);
+      }
+    }
     return plastic;
   }
 }

@@ -142,9 +142,7 @@ final class SignalScoring {
   }
 
   private double[][] ratesHz(SignalModel model, SignalTrial trial, int task) {
-    double[][] rates = model.logRates(trial, task, SignalModel.centresS(timing));
-    Arrays.stream(rates).forEach(bin -> Arrays.setAll(bin, unit -> StrictMath.exp(bin[unit])));
-    return rates;
+    return model.ratesHz(trial, task);
   }
 
   private double[] counts(HeldOut heldOut) {

@@ -22,6 +22,11 @@ public record SignalCode(SignalLayout layout, List<SignalFeatures> features) {
     return features.stream().mapToInt(SignalFeatures::size).sum();
   }
 
+  /** Whether a signal has a temporal filter. */
+  public boolean hasFilters() {
+    return features.stream().anyMatch(each -> each.filter().isPresent());
+  }
+
   public SignalCode select(Predicate<SignalFeatures> chosen) {
     return new SignalCode(layout, features.stream().filter(chosen).toList());
   }

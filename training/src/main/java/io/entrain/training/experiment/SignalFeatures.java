@@ -1,8 +1,11 @@
 package io.entrain.training.experiment;
 
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SignalLayout;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of functions of the signals of a trial. Each is a predictor of a regression, and the rate of an input neuron.
@@ -14,9 +17,11 @@ import java.util.stream.IntStream;
  * @param aheadS the signal is read so much later; below 0, it is a delayed copy
  * @param conditions the number of conditions that have their own copies of the functions; 1 if all share them
  * @param scale multiplies all of them, so that the largest value in the training trials is 1
+ * @param lags the cosines of a filter; null for the other kinds
  */
 public record SignalFeatures(
-    Kind kind, int signal, List<Integer> columns, List<List<Double>> knots, int intervals, double aheadS, int conditions, double scale) {
+    Kind kind, int signal, List<Integer> columns, List<List<Double>> knots, int intervals, double aheadS, int conditions, double scale,
+    @Nullable Lags lags) {
 
   /** Events that are longer ago are not told apart, but only counted. */
   private static final double MEMORY_S = 1.8;
@@ -33,13 +38,28 @@ public record SignalFeatures(
     /** The times since all earlier events. */
     HISTORY,
     /** The number of events in the last step. */
-    EVENT
+    EVENT,
+    /** The events, or the value of a time series, at a range of lags. */
+    FILTER,
+    /** The square of the distance of a time series from its middle knot, at a range of lags. */
+    SQUARE_FILTER
+  }
+
+  /** Features that are no filter. */
+  public SignalFeatures(
+      Kind kind, int signal, List<Integer> columns, List<List<Double>> knots, int intervals, double aheadS, int conditions, double scale) {
+    this(kind, signal, columns, knots, intervals, aheadS, conditions, scale, null);
+  }
+
+  /** The lags, if these features are a filter. */
+  public Optional<Lags> filter() {
+    return Optional.ofNullable(lags);
   }
 
   /** The number of functions of one condition. */
   private int ofCondition() {
     int splines = intervals + 2;
-    return kind == Kind.EVENT ? 1 : columns.size() == 2 ? splines * splines : splines;
+    return lags != null ? lags.size() : kind == Kind.EVENT ? 1 : columns.size() == 2 ? splines * splines : splines;
   }
 
   public int size() {
@@ -47,7 +67,12 @@ public record SignalFeatures(
   }
 
   public SignalFeatures with(double otherAheadS, int otherConditions, double otherScale) {
-    return new SignalFeatures(kind, signal, columns, knots, intervals, otherAheadS, otherConditions, otherScale);
+    return new SignalFeatures(kind, signal, columns, knots, intervals, otherAheadS, otherConditions, otherScale, lags);
+  }
+
+  /** This filter with other cosines, and without a scale. */
+  public SignalFeatures with(Lags other) {
+    return new SignalFeatures(kind, signal, columns, knots, intervals, aheadS, conditions, 1, other);
   }
 
   /** Adds the functions at ascending times after the beginning of the window to {@code rows}, from the column {@code first} on. */
@@ -55,6 +80,10 @@ public record SignalFeatures(
     int at = first + (conditions > 1 ? condition : 0) * ofCondition();
     int width = layout.width();
     int lastStep = layout.steps() - 1;
+    if (lags != null) {
+      addFilter(rows, at, timesS, lags, Vectors.of(lastStep + 1, step -> filtered(trial[step * width + columns.getFirst()])));
+      return;
+    }
     if (kind == Kind.HISTORY) {
       int column = columns.getFirst();
       int[] steps = IntStream.rangeClosed(0, lastStep).filter(step -> trial[step * width + column] != 0).toArray();
@@ -79,6 +108,24 @@ public record SignalFeatures(
           across[spline] = 0;
         }
       }
+    }
+  }
+
+  /** What a filter reads of a value. Events have no knots, and count as they are. */
+  private double filtered(double value) {
+    if (knots.isEmpty()) {
+      return value;
+    }
+    double place = Math.clamp(place(0, value), 0, 1);
+    return kind == Kind.SQUARE_FILTER ? (2 * place - 1) * (2 * place - 1) : place;
+  }
+
+  /** A cosine gives a weighted sum of events, and a weighted mean of a time series. */
+  private void addFilter(double[][] rows, int at, double[] timesS, Lags cosines, double[] values) {
+    double[] heights = cosines.heights();
+    double[] scaled = Vectors.divided(heights, (knots.isEmpty() ? 1 : Vectors.sum(heights)) / scale);
+    for (int row = 0; row < rows.length; row++) {
+      cosines.addConvolutions(rows[row], at, values, SignalLayout.step(timesS[row]), scaled);
     }
   }
 

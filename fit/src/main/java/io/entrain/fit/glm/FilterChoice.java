@@ -1,0 +1,159 @@
+package io.entrain.fit.glm;
+
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
+import io.entrain.recordings.SignalLayout;
+import io.entrain.training.experiment.Lags;
+import io.entrain.training.experiment.SignalCode;
+import io.entrain.training.experiment.SignalFeatures;
+import io.entrain.training.experiment.SignalFeatures.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Gives a signal a temporal filter if the residuals of a GLM follow it. The signal and the bins decide how fine the filter is, and the
+ * residuals which lags it spans.
+ */
+final class FilterChoice {
+  /** A filter has at most so many cosines in a bin. */
+  private static final int COSINES_IN_BIN = 4;
+
+  /** The spacing of the cosines of the slowest signals, in steps. */
+  private static final int MAX_SPACING = 12;
+
+  /** Each filter also has cosines that are so many times as far apart, so that their penalties choose how smooth it is. */
+  private static final int COARSER = 3;
+
+  /** The cosines are spaced more widely if all channels together would have more, or if they would be more numbers in all bins. */
+  private static final int MAX_COSINES = 600;
+  private static final int MAX_PREDICTORS = 20_000_000;
+
+  /** The speed and the size of a signal are measured in at most so many trials. */
+  private static final int MAX_TRIALS = 200;
+
+  private final Glm glm;
+  private final SignalLayout layout;
+  private final List<SignalTrial> trials;
+
+  /** {@code trials}: the training trials of all sessions. */
+  FilterChoice(Glm glm, List<SignalTrial> trials) {
+    this.glm = glm;
+    this.trials = trials;
+    layout = glm.code.layout();
+  }
+
+  /** The features of the GLM, and after them the filters of one kind that it lacks. */
+  SignalCode withFilters(Kind kind) {
+    List<SignalFeatures> candidates = IntStream.range(0, layout.signals().size())
+        .filter(signal -> kind == Kind.FILTER || !layout.signals().get(signal).events()).boxed().flatMap(signal -> {
+          int spacing = spacing(signal);
+          int reach = SignalLayout.MARGIN / spacing * spacing;
+          return columns(signal).mapToObj(column -> filter(kind, signal, column, new Lags(-reach, reach, spacing)));
+        }).toList();
+    List<List<LagEvidence.Sums>> sums = candidates.isEmpty() ? List.of() : sums(candidates);
+    List<SignalFeatures> chosen = new ArrayList<>();
+    for (int signal : candidates.stream().mapToInt(SignalFeatures::signal).distinct().toArray()) {
+      int[] own = IntStream.range(0, candidates.size()).filter(i -> candidates.get(i).signal() == signal).toArray();
+      List<LagEvidence.Sums> ofSignal = sums.stream().flatMap(session -> Arrays.stream(own).mapToObj(session::get)).toList();
+      new LagEvidence(candidates.get(own[0]).filter().orElseThrow(), ofSignal).choose(glm.explained)
+          .ifPresent(lags -> Arrays.stream(own).forEach(i -> chosen.add(candidates.get(i).with(lags))));
+    }
+    long bins = (long) trials.size() * layout.timing().rows();
+    Stream<SignalFeatures> added = atMost((int) Math.min(MAX_COSINES, MAX_PREDICTORS / bins), chosen).stream()
+        .flatMap(fine -> Stream.of(fine, spaced(fine, COARSER * spacing(fine)))).map(each -> scaled(each, layout, trials));
+    return new SignalCode(layout, Stream.concat(glm.code.features().stream(), added).toList());
+  }
+
+  /**
+   * The input neurons with which a network can follow the filters of a GLM. They have twice the resolution, so that their weights can undo
+   * the decay of the synapses. They also begin one step earlier, since that is how long a rate takes to become a current.
+   */
+  static List<SignalFeatures> inputs(SignalCode code, List<SignalTrial> trials) {
+    List<SignalFeatures> filters = code.select(each -> each.filter().isPresent()).features();
+    List<SignalFeatures> finer = IntStream.range(0, filters.size() / 2).mapToObj(pair -> filters.get(2 * pair)).map(fine -> {
+      Lags lags = fine.filter().orElseThrow();
+      return fine.with(new Lags(lags.first() - 1, lags.last(), Math.ceilDiv(lags.spacing(), 2)));
+    }).toList();
+    return finer.stream().map(each -> scaled(each, code.layout(), trials)).toList();
+  }
+
+  private IntStream columns(int signal) {
+    return IntStream.range(layout.firstColumn(signal), layout.firstColumn(signal + 1));
+  }
+
+  private static int spacing(SignalFeatures filter) {
+    return filter.filter().orElseThrow().spacing();
+  }
+
+  private static SignalFeatures spaced(SignalFeatures filter, int spacing) {
+    return filter.with(filter.filter().orElseThrow().withSpacing(spacing));
+  }
+
+  /** Spaces the finest cosines more widely until there are few enough. */
+  private static List<SignalFeatures> atMost(int cosines, List<SignalFeatures> filters) {
+    int finest = filters.stream().mapToInt(FilterChoice::spacing).min().orElse(MAX_SPACING);
+    return finest >= MAX_SPACING || filters.stream().mapToInt(SignalFeatures::size).sum() <= cosines
+        ? filters
+        : atMost(cosines, filters.stream().map(each -> spaced(each, Math.max(finest + 1, spacing(each)))).toList());
+  }
+
+  /** The cosines of a time series are means, which lie from 0 to 1. The cosines of events are sums, which need a scale. */
+  private static SignalFeatures scaled(SignalFeatures filter, SignalLayout layout, List<SignalTrial> trials) {
+    return layout.signals().get(filter.signal()).events()
+        ? FeatureChoice.scaledToEvents(filter, layout, trials, Vectors.of(layout.steps(), SignalLayout::timeS))
+        : filter;
+  }
+
+  /** A time series is linear in the range of its tuning curves, and its square is that of the distance from the middle knot. */
+  private SignalFeatures filter(Kind kind, int signal, int column, Lags lags) {
+    List<List<Double>> knots = glm.code.features().stream().filter(each -> each.kind() == Kind.VALUE && each.columns().contains(column))
+        .limit(1).map(tuning -> tuning.knots().get(tuning.columns().indexOf(column)))
+        .map(all -> kind == Kind.FILTER ? List.of(all.getFirst(), all.getLast()) : aroundMean(all.getFirst(), all.getLast(), column))
+        .toList();
+    return new SignalFeatures(kind, signal, List.of(column), knots, 0, 0, 1, 1, lags);
+  }
+
+  private List<Double> aroundMean(double lowest, double highest, int column) {
+    double mean = Vectors.mean(courses(column), Vectors::mean);
+    double least = (highest - lowest) / 100;
+    return List.of(lowest, Math.clamp(mean, lowest + least, highest - least), highest);
+  }
+
+  private List<double[]> courses(int column) {
+    return Arrays.stream(Vectors.evenlySpaced(trials.size(), MAX_TRIALS)).mapToObj(trial -> trials.get(trial).course(layout, column))
+        .toList();
+  }
+
+  /** The spacing of the cosines of a signal: what its fastest channel and the bins can resolve. */
+  private int spacing(int signal) {
+    int ofBins = (int) Math.ceil(layout.timing().binWidthS() / COSINES_IN_BIN / SignalLayout.STEP_S - 1e-6);
+    return Math.clamp(Math.max(ofBins, columns(signal).map(this::correlationSteps).min().orElseThrow()), 1, MAX_SPACING);
+  }
+
+  /** The lag at which the autocorrelation of the changes of a channel has fallen to half. Its values would hide a fast part in a drift. */
+  private int correlationSteps(int column) {
+    List<double[]> changes = courses(column).stream().map(course -> Vectors.of(course.length - 1, i -> course[i + 1] - course[i])).toList();
+    double[] products = Vectors.of(
+        MAX_SPACING, lag -> Vectors.mean(changes, own -> Vectors.mean(Vectors.of(own.length - lag, i -> own[i] * own[i + lag]))));
+    return IntStream.range(1, MAX_SPACING).filter(lag -> products[lag] < products[0] / 2).findFirst().orElse(MAX_SPACING);
+  }
+
+  /** The sums of each session and candidate. */
+  private List<List<LagEvidence.Sums>> sums(List<SignalFeatures> candidates) {
+    return IntStream.range(0, glm.sessions.size()).mapToObj(index -> {
+      SessionSamples session = glm.sessions.get(index);
+      List<LagEvidence.Sums> sums = candidates.stream().map(each -> new LagEvidence.Sums(each.size(), session.neurons.length)).toList();
+      IntStream.range(0, 2).forEach(half -> session.half(half).forEach(block -> {
+        List<double[]> residuals = glm.residuals(index, block);
+        Parallel.forEach(candidates.size(), i -> {
+          SignalCode alone = new SignalCode(layout, List.of(candidates.get(i)));
+          sums.get(i).add(half, BinSampling.whole(alone).encode(alone, block.trials()), residuals);
+        });
+      }));
+      return sums;
+    }).toList();
+  }
+}
