@@ -18,9 +18,6 @@ final class FloatEquationKernel {
   /** The largest number of neurons that are computed together. */
   static final int CHUNK = 1024;
 
-  /** Powers up to this one are computed by multiplication, which is much faster than {@link StrictMath#pow}. */
-  private static final int MAX_FACTORS = 8;
-
   private static final float[] ZEROS = new float[CHUNK];
 
   /** One loop. Its result can be one of its operands. The right one of {@code exp} is scratch space. */
@@ -39,48 +36,22 @@ final class FloatEquationKernel {
     this.capacity = capacity;
   }
 
+  /** The instructions of {@link EquationProgram}, with the arrays of this kernel as their operands. */
   Instruction[] translate(List<Assignment> assignments) {
-    List<Instruction> program = new ArrayList<>();
-    for (Assignment assignment : assignments) {
-      Formula.Applied value = assignment.value() instanceof Formula.Applied applied
-          ? applied
-          : new Formula.Applied(Operation.MULTIPLY, assignment.value(), Formula.Constant.ONE);
-      translate(value, variables[assignment.variable()], 0, program);
-    }
-    return program.toArray(Instruction[]::new);
+    return EquationProgram.translate(assignments, variables.length).stream()
+        .map(next -> new Instruction(next.operation(), array(next.left()), array(next.right()), array(next.result())))
+        .toArray(Instruction[]::new);
   }
 
-  /** Appends the instructions of a formula, of which only the last one writes to a variable. Uses temporaries from {@code free} on. */
-  private void translate(Formula.Applied formula, float[] result, int free, List<Instruction> program) {
-    float[] left = operand(formula.left(), free, program);
-    int next = formula.left() instanceof Formula.Applied ? free + 1 : free;
-    if (formula.operation() == Operation.POWER && formula.right() instanceof Formula.Constant(double exponent)
-        && exponent == Math.rint(exponent) && exponent >= 2 && exponent <= MAX_FACTORS) {
-      float[] product = left;
-      for (int factors = 2; factors <= exponent; factors++) {
-        program.add(new Instruction(Operation.MULTIPLY, product, left, factors == exponent ? result : temporary(next)));
-        product = program.getLast().result();
-      }
-    } else if (formula.operation() == Operation.EXP) {
-      program.add(new Instruction(Operation.EXP, left, temporary(free + 1), result));
-    } else {
-      program.add(new Instruction(formula.operation(), left, operand(formula.right(), next, program), result));
+  private float[] array(Formula operand) {
+    if (operand instanceof Formula.Variable(int index)) {
+      return index < variables.length ? variables[index] : temporary(index - variables.length);
     }
-  }
-
-  private float[] operand(Formula formula, int free, List<Instruction> program) {
-    return switch (formula) {
-      case Formula.Variable(int index) -> variables[index];
-      case Formula.Constant(double value) -> constants.computeIfAbsent(value, _ -> {
-        float[] filled = new float[capacity];
-        Arrays.fill(filled, (float) value);
-        return filled;
-      });
-      case Formula.Applied applied -> {
-        translate(applied, temporary(free), free, program);
-        yield temporary(free);
-      }
-    };
+    return constants.computeIfAbsent(((Formula.Constant) operand).value(), value -> {
+      float[] filled = new float[capacity];
+      Arrays.fill(filled, (float) value.doubleValue());
+      return filled;
+    });
   }
 
   private float[] temporary(int index) {
