@@ -20,7 +20,7 @@ example() {
     *) init_both '' ;;
   esac
   if ! run train "$folder/gpu" -n 4 "$gpu"; then
-    grep -q 'A GPU cannot simulate cells' "$folder/output"
+    grep -q 'A GPU cannot simulate cells that are written in Java' "$folder/output"
     skip 'its cells need processors'
   fi
   [ "$backend" = cpu ] || ! grep 'has failed' "$folder/output" || exit 1

@@ -32,6 +32,9 @@ using LifArguments = StepArguments<Real, LifCells<Real>>;
 template <typename Real>
 using GlifArguments = StepArguments<Real, GlifCells<Real>>;
 
+template <typename Real>
+using EquationArguments = StepArguments<Real, EquationCells<Real>>;
+
 /** P in the precision of the state, or in the other one. */
 template <typename Real>
 using OwnGain = GainArguments<Real, Real>;
@@ -117,6 +120,7 @@ KERNELS(copy_int32, 64, copyCovariances, IntRows)
 KERNELS(digest, LANES, digestWeights, DigestArguments)
 KERNELS(steps_lif, 1024, simulate, LifArguments)
 KERNELS(steps_glif, 1024, simulate, GlifArguments)
+KERNELS(steps_equations, 1024, simulate, EquationArguments)
 KERNELS(add_samples, 128, addSamples, WindowArguments)
 KERNELS(correlate, 128, correlate, CorrelationArguments)
 KERNELS(deliver, 1024, deliverSteps, DeliveryArguments)

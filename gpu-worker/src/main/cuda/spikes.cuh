@@ -3,6 +3,9 @@
 /** Neurons in a word of a bitmap. */
 constexpr int WORD = 32;
 
+/** Whether the bit of neuron i is set in a bitmap. */
+__device__ inline bool isSet(const unsigned* bitmap, int i) { return bitmap[i / WORD] >> i % WORD & 1; }
+
 /** Who fired in the last steps: a ring of bitmaps, one for each step. Bit i % 32 of word i / 32 stands for neuron i. */
 struct SpikeHistory {
   unsigned* bits;
@@ -12,5 +15,5 @@ struct SpikeHistory {
 
   __device__ unsigned* at(int step) const { return bits + size_t(step % steps) * words; }
 
-  __device__ bool fired(int step, int neuron) const { return at(step)[neuron / WORD] >> neuron % WORD & 1; }
+  __device__ bool fired(int step, int neuron) const { return isSet(at(step), neuron); }
 };

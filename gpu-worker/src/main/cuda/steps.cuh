@@ -2,8 +2,10 @@
 #include "cells.cuh"
 #include "correlation.cuh"
 #include "delivery.cuh"
+#include "equations.cuh"
 #include "exchange.cuh"
 #include "normal.cuh"
+#include "perturbation.cuh"
 
 /** White noise. Either a counter gives its numbers, or the host does, one for each step and neuron. */
 template <typename Real>
@@ -29,32 +31,6 @@ struct Stimulus {
   int last;
 };
 
-/** What neurons see in place of their synaptic current in guided loops. FloatGuidanceKernel has the equation. */
-template <typename Real>
-struct Guidance {
-  /** Part of the target that each neuron sees. */
-  const Real* share;
-  /** Target of each neuron in the steps of this launch. */
-  const Real* target;
-  /** The first guided step. */
-  int first;
-};
-
-/** A change to some neurons in the steps from `first` to `last`. */
-template <typename Real>
-struct Perturbation {
-  /** Current that is added to the external input of each neuron. */
-  const Real* drive;
-  /** Bitmap of the neurons whose spikes are left out. */
-  const unsigned* silenced;
-  int first;
-  int last;
-
-  __device__ bool acts(int step) const { return step >= first && step <= last; }
-
-  __device__ bool silences(int step, int i) const { return acts(step) && silenced[i / WORD] >> i % WORD & 1; }
-};
-
 template <typename Real, typename Cells>
 struct StepArguments {
   Cells cells;
@@ -62,7 +38,7 @@ struct StepArguments {
   Noise<Real> noise;
   Stimulus<Real> stimulus;
   Guidance<Real> guidance;
-  Perturbation<Real> perturbation;
+  Perturbation perturbation;
   Samples<Real> samples;
   Synapses<Real> synapses;
   /** Where the neurons of the range that fire are written. */
@@ -90,12 +66,14 @@ template <typename Real, typename Cells>
 __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   const int neurons = a.currents.neurons;
   Real v = a.potentials[i];
+  if (step == 1) {
+    a.cells.begin(i, v);
+  }
   if (decayEndsIn(step)) {
-    endDecay(v);
     endDecay(a.currents.ue[i]);
     endDecay(a.currents.ui[i]);
     endDecay(a.currents.up[i]);
-    a.cells.endDecays(i);
+    a.cells.endDecays(i, v);
   }
   Real noiseCurrent = 0;
   if (a.noise.amplitude != nullptr) {
@@ -113,16 +91,11 @@ __device__ bool advance(const StepArguments<Real, Cells>& a, int step, int i) {
   if (step >= a.stimulus.first && step <= a.stimulus.last) {
     external += a.stimulus.rows[size_t(step - a.stimulus.first) * neurons + i];
   }
-  if (a.perturbation.acts(step)) {
-    external += a.perturbation.drive[i];
-  }
+  external = a.perturbation.driven(step, i, external);
   const Real current = a.currents.advance(step, i, noiseCurrent);
-  if (step >= a.guidance.first && a.guidance.share[i] != 0) { // the target of a neuron that does not learn can be NaN
-    external = fma(a.guidance.share[i], a.guidance.target[i] - current, external);
-  }
-  const Real input = external + current;
+  const Real input = a.guidance.guided(a.perturbation, step, i, current, external) + current;
   a.samples.add(a.currents, step, i);
-  const bool fires = step > a.refractoryUntil[i] && a.cells.advance(i, input, v);
+  const bool fires = a.cells.advance(step, i, step <= a.refractoryUntil[i], input, v);
   if (step == a.last) {
     a.potentialsBeforeReset[i] = v;
   }

@@ -1,6 +1,7 @@
 #pragma once
 #include "divergence.cuh"
 #include "lanes.cuh"
+#include "spikes.cuh"
 
 /**
  * The plastic weights of a neuron: a column of a matrix. 32 neurons have a matrix, with a row for each input, so that each load of a warp
@@ -27,6 +28,8 @@ struct WeightArguments {
   const Real* ui;
   const Real* noise;
   const Real* targets;
+  /** Bitmap of the neurons that are held, whose error counts as 0; null if there are none. */
+  const unsigned* held;
   /** Error of each neuron before the update; written. */
   Real* errors;
   /** The first error that is not finite; its place is the neuron. */
@@ -73,11 +76,15 @@ __device__ void updateWeights(const WeightArguments<Real>& arguments) {
   for (int i = 0; i < column.inputs; i++) {
     error = fma(weights[i * LANES], r[i * LANES], error);
   }
-  arguments.errors[neuron] = error;
   if (!isfinite(error)) {
+    arguments.errors[neuron] = error;
     reportDivergence(arguments.divergence, arguments.step, neuron, error);
     return;
   }
+  if (arguments.held != nullptr && isSet(arguments.held, neuron)) {
+    error = 0;
+  }
+  arguments.errors[neuron] = error;
   if (arguments.weightStep == LEAST_SQUARES) {
     Real normaliser = 1;
     for (int i = 0; i < column.inputs; i++) {

@@ -7,7 +7,7 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * Refuses cells that the time step cannot follow, from the constants of each neuron. A step multiplies a deviation of a variable by its
- * slope, 1 - dt / tau. The variable overshoots if this is negative, and is unstable below -1. All methods throw a {@link ConfigException}.
+ * slope, 1 - dt / tau. The variable overshoots if this is negative, and is unstable below -1. A refusal is a {@link ConfigException}.
  */
 public final class CellCheck {
   /** A time constant may equal dt, although its slope has a rounding error. */
@@ -43,6 +43,26 @@ public final class CellCheck {
   /** Checks the potential of a glif cell after a reset, or else one of its after-spike currents, for a device that has computed them. */
   public void requireBounded(int neuron, int step, boolean potential, double value) {
     faults.checkReset(neuron, step, potential, value);
+  }
+
+  /** The usual magnitude of the initial potentials of a neuron, with which a device compares its potential. */
+  public double initialSize(int neuron) {
+    return faults.initialSize(neuron);
+  }
+
+  /** The refusal of a variable that a device has found to be NaN or too large. */
+  public ConfigException diverged(int neuron, int step, String name, double value) {
+    return Double.isNaN(value) ? faults.notANumber(neuron, step, name) : faults.diverged(neuron, step, name, value);
+  }
+
+  /** The refusal of a threshold that a device has found to be NaN. */
+  public ConfigException undefinedThreshold(int neuron, int step) {
+    return faults.undefinedThreshold(neuron, step);
+  }
+
+  /** The refusal of a variable whose steps overshoot with a slope that a device has measured. */
+  public ConfigException tooFast(int neuron, int step, String name, double slope) {
+    return faults.tooFast(neuron, step, name, slope);
   }
 
   private void requireSlopes(NeuronRange range, double min) {

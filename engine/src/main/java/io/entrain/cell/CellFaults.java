@@ -33,10 +33,14 @@ final class CellFaults {
       return;
     }
     checkVariable(i, step, "v", after, input);
-    double initial = Math.max(Math.abs(model.initialPotential(first + i, 0)), Math.abs(model.initialPotential(first + i, 1)));
-    if (size > Math.abs(before) && size > MAX_POTENTIAL * Math.max(initial, Math.abs(input))) {
+    if (size > Math.abs(before) && size > MAX_POTENTIAL * Math.max(initialSize(i), Math.abs(input))) {
       throw diverged(i, step, "v", after);
     }
+  }
+
+  /** The usual magnitude of the initial potentials of a neuron. */
+  double initialSize(int i) {
+    return Math.max(Math.abs(model.initialPotential(first + i, 0)), Math.abs(model.initialPotential(first + i, 1)));
   }
 
   /** Checks the potential of a glif cell after a reset, or else one of its after-spike currents. */
@@ -59,7 +63,11 @@ final class CellFaults {
             + "its domain").formatted(number(i), name, at(step)));
   }
 
-  private ConfigException diverged(int i, int step, String name, double value) {
+  ConfigException undefinedThreshold(int i, int step) {
+    return notANumber(i, step, "a side of the threshold");
+  }
+
+  ConfigException diverged(int i, int step, String name, double value) {
     return new ConfigException(
         "cell_model: the state of neuron %d diverges: %s runs towards %s infinity %s; check the signs and the reset, or choose a smaller dt"
             .formatted(number(i), name, value > 0 ? "plus" : "minus", at(step)));

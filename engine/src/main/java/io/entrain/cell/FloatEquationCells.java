@@ -126,7 +126,7 @@ final class FloatEquationCells implements FloatCells {
       int neuron = from + i;
       if (Float.isNaN(above[i])) {
         check.requireBounded(i, neuron, step);
-        throw faults.notANumber(neuron, step, "a side of the threshold");
+        throw faults.undefinedThreshold(neuron, step);
       }
       boolean stillAbove = needsCrossing[neuron] && lastStepAbove[neuron] == step - 1;
       lastStepAbove[neuron] = step;

@@ -16,6 +16,7 @@ import io.entrain.gpu.driver.Devices;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
+import io.entrain.gpu.layout.EquationLayout;
 import io.entrain.gpu.layout.MemoryPlan;
 import io.entrain.gpu.shard.DevicePartitionFactory;
 import java.time.Duration;
@@ -132,14 +133,9 @@ public final class GpuBackend implements Backend {
   public Optional<String> unsupported(ExperimentConfig config) {
     return switch (config.dynamics().cell()) {
       case LifConfig _, GlifConfig _ -> Optional.empty();
-      case EquationCellConfig _ -> Optional.of("A GPU cannot simulate cells that are written as equations, only lif and glif1 to glif5.");
+      case EquationCellConfig cell -> new EquationLayout(cell.equations()).unsupported();
       case PluginCellConfig _ -> Optional.of("A GPU cannot simulate cells that are written in Java.");
     };
-  }
-
-  @Override
-  public Optional<String> unableToHold() {
-    return Optional.of("GPUs cannot hold stimulated neurons at their recorded rates.");
   }
 
   @Override

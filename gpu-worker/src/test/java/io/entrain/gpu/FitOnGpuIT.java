@@ -11,7 +11,6 @@ import io.entrain.cluster.run.RunOptions;
 import io.entrain.cluster.supervisor.ActorTrainer;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.config.loading.LoadedConfig;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.gpu.ptx.PtxDriver;
@@ -176,21 +175,19 @@ class FitOnGpuIT {
   }
 
   @Test
-  void shouldUseProcessorsForARecordingWithStimulations() throws IOException {
+  @Tag("slow")
+  void shouldFitARecordingWithStimulationsWithTheBitsOfProcessors() throws IOException {
     Path table = Files.writeString(folder.resolve("light.csv"), "name,trials,units,from,to\nlight,light == 1,id < 2,cue+20ms,cue+60ms\n");
     Path recording = recording(UNITS, ConvertOptions.defaults().stimulations(table));
-    Path network = folder.resolve("network");
-    JobContext context = withGpus(JobListener.NONE);
-    FitJob.Result fit = FitJob.run(FitRequest.of(network, recording, SPEC), context);
-    assertThat(fit.warnings()).extracting(Warning::message)
-        .contains("processors are used: GPUs cannot hold stimulated neurons at their recorded rates.");
-    assertThat(fit.evaluation()).isPresent();
-    assertThat(PerturbJob.run(silence(network), context).effects()).hasSize(1);
-    assertThat(gpus.used()).isEmpty();
-
-    LoadedConfig config = ConfigLoader.load(network);
-    assertThat(Footprint.of(config, network).gpusPossible()).isFalse();
-    assertThat(Footprint.of(config, folder).gpusPossible()).isTrue();
+    Path expected = folder.resolve("processors");
+    Path network = folder.resolve("gpu");
+    FitJob.run(FitRequest.of(expected, recording, SPEC), JobContext.local(1, JobListener.NONE));
+    FitJob.Result fit = FitJob.run(FitRequest.of(network, recording, SPEC), withGpus(JobListener.NONE));
+    assertThat(fit.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
+    assertThat(gpus.used()).containsExactly(0);
+    assertThat(digests(network)).isEqualTo(digests(expected));
+    assertThat(network.resolve("test.h5")).hasSameBinaryContentAs(expected.resolve("test.h5"));
+    assertThat(Footprint.of(ConfigLoader.load(network), network).gpusPossible()).isTrue();
   }
 
   @Test

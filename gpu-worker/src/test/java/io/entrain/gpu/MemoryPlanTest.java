@@ -46,7 +46,8 @@ class MemoryPlanTest {
         "", "FloatPrecision = float64", "PPrecision = float64", "PPrecision = int16, PScale = 8192", "PCompute = small, PHistory = 20 ms",
         "cell_model = glif5, synaptic_delay = 3 ms, LX = 3", "PCompute = rows",
         "plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 8 }",
-        "plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 256 }, L = 60", "plastic_wiring.sign = dale"
+        "plastic_wiring { plugin = io.entrain.network.SharedPlasticWiring, args.group = 256 }, L = 60", "plastic_wiring.sign = dale",
+        "cell_model { state { v = z, w = 0 }, step = \"dv/dt = (I - v - w)/(10 ms)\", threshold = \"v > 1\", reset = \"v = 0; w += 0.1\" }"
       })
   void shouldAgreeWithWhatIsAllocated(String more) throws IOException {
     new SmallExperiment(directory, PARAMETERS + more).init();

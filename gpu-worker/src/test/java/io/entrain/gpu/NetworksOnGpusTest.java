@@ -68,12 +68,22 @@ class NetworksOnGpusTest {
   }
 
   @Test
-  void shouldRefuseCellsThatUsersWrite() {
+  void shouldRefuseCellsInJava() {
     assertThat(gpus(1, 64).unsupported(network("seed = 1, cell_model = my.Cell\n"), 1))
         .hasValue("A GPU cannot simulate cells that are written in Java.");
-    String equations = "seed = 1, cell_model { state.v = 0, step = \"v += I\", threshold = \"v > 1\", reset = \"v = 0\" }\n";
-    assertThat(gpus(1, 64).unsupported(network(equations), 1))
-        .hasValue("A GPU cannot simulate cells that are written as equations, only lif and glif1 to glif5.");
+  }
+
+  @Test
+  void shouldRefuseOnlyEquationsWithAFunctionWhoseBitsAGpuLacks() {
+    assertThat(refusalOf("exp(v) + log(v)^8")).isEmpty();
+    assertThat(refusalOf("exp(v) + sin(v)"))
+        .hasValue("cell_model uses the function sin, which a GPU cannot compute with the same bits as processors.");
+    assertThat(refusalOf("v^1.5")).get().asString().contains("a power (^) whose exponent is no whole number from 2 to 8");
+  }
+
+  private static Optional<String> refusalOf(String reset) {
+    String equations = "seed = 1, cell_model { state.v = 0, step = \"v += I\", threshold = \"v > 1\", reset = \"v = " + reset + "\" }\n";
+    return gpus(1, 64).unsupported(network(equations).config());
   }
 
   @Test

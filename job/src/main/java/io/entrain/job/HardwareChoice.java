@@ -5,7 +5,6 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.DeviceFailedException;
 import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.ExperimentFiles;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,9 +29,7 @@ record HardwareChoice(int gpus, String obstacle) {
     }
     Optional<Backend> offered =
         Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
-    // Perturbations leave out the tasks with stimulations, so a number of GPUs is refused for trials only when such a task is to run.
-    boolean holds = (trials == 0 || gpus == 0) && !ExperimentFiles.stimulations(directory.path()).isEmpty();
-    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> Workload.of(directory, trials, context), holds, gpus))
+    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> Workload.of(directory, trials, context), gpus))
         .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {
       return offered.orElseThrow().using(choice.gpus());
@@ -47,11 +44,10 @@ record HardwareChoice(int gpus, String obstacle) {
    * Chooses among the GPUs that a backend uses.
    *
    * @param workload computed only if there are GPUs
-   * @param holds whether stimulated neurons must be held at their targets
    * @param wanted number of GPUs; 0: as few as the memory of the network needs, if they should be faster than processors
    */
-  static HardwareChoice ofGpus(Backend backend, Supplier<Workload> workload, boolean holds, int wanted) {
-    Optional<String> obstacle = backend.unavailable().or(() -> holds ? backend.unableToHold() : Optional.empty());
+  static HardwareChoice ofGpus(Backend backend, Supplier<Workload> workload, int wanted) {
+    Optional<String> obstacle = backend.unavailable();
     if (obstacle.isPresent()) {
       return new HardwareChoice(0, obstacle.get());
     }
@@ -73,20 +69,6 @@ record HardwareChoice(int gpus, String obstacle) {
       }
     }
     return new HardwareChoice(0, obstacle.orElseThrow());
-  }
-
-  /**
-   * Processors in place of the chosen hardware, for work that GPUs cannot do.
-   *
-   * @throws ConfigException if the context insists on GPUs
-   */
-  static Backend processorsBecause(String obstacle, Backend chosen, JobContext context) {
-    if (context.insistsOnGpus()) {
-      throw new ConfigException("`gpu`=" + context.gpus() + ": " + obstacle);
-    } else if (!chosen.name().equals(Backend.CPU)) {
-      context.listener().processorsUsed(obstacle);
-    }
-    return Backend.processors();
   }
 
   /** Does work on this hardware. If a GPU fails, says so and does the work again on processors, unless the context insists on GPUs. */

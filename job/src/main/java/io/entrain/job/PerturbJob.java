@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
-import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
@@ -172,9 +171,6 @@ public final class PerturbJob {
     ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
     ExperimentConfig config = directory.loaded().experiment();
     Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
-    if (choices.stream().anyMatch(choice -> choice.change().variesInTime())) {
-      backend = HardwareChoice.processorsBecause(NeuronPerturbation.COURSE_NEEDS_PROCESSORS, backend, reporter.context());
-    }
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     SpikeFormat spikes = request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat);
     PerturbationOptions options = new PerturbationOptions(

@@ -57,11 +57,6 @@ class HardwareChoiceTest {
     }
 
     @Override
-    public Optional<String> unableToHold() {
-      return Optional.of("No holding.");
-    }
-
-    @Override
     public Optional<String> unsupported(NetworkSize network, int devices) {
       return devices > count ? Optional.of("Too few.") : devices < needed ? Optional.of("Too small.") : Optional.empty();
     }
@@ -73,7 +68,7 @@ class HardwareChoiceTest {
   }
 
   private static HardwareChoice choose(int count, int needed, int wanted) {
-    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new Workload(NETWORK, 1, 1, HEAP), false, wanted);
+    return HardwareChoice.ofGpus(new Gpus(count, needed), () -> new Workload(NETWORK, 1, 1, HEAP), wanted);
   }
 
   @Test
@@ -104,21 +99,6 @@ class HardwareChoiceTest {
   }
 
   @Test
-  void shouldUseProcessorsForWorkThatGpusCannotDoUnlessGpusAreDemanded() {
-    Reporter reporter = new Reporter(JobContext.local(1, JobListener.NONE));
-    assertThat(HardwareChoice.processorsBecause("No ramps.", new Gpus(1, 1), reporter.context()).name()).isEqualTo(Backend.CPU);
-    assertThat(reporter.warnings()).extracting(Warning::message).containsExactly("processors are used: No ramps.");
-    JobContext insisting = new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE);
-    assertThatThrownBy(() -> HardwareChoice.processorsBecause("No ramps.", new Gpus(1, 1), insisting)).hasMessage("`gpu`=1: No ramps.");
-  }
-
-  @Test
-  void shouldUseProcessorsForStimulatedNeurons() {
-    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> new Workload(NETWORK, 1, 1, HEAP), true, 0))
-        .isEqualTo(new HardwareChoice(0, "No holding."));
-  }
-
-  @Test
   void shouldSayWhyProcessorsAreUsed() {
     assertThat(choose(0, 1, 0)).isEqualTo(new HardwareChoice(0, "No driver."));
     assertThat(choose(2, 3, 0)).isEqualTo(new HardwareChoice(0, "Too small."));
@@ -127,9 +107,9 @@ class HardwareChoiceTest {
   @Test
   void shouldUseProcessorsThatAreEstimatedToBeFasterUnlessANumberIsGiven() {
     Workload work = new Workload(NETWORK, 64, 1, HEAP);
-    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, false, 0).obstacle()).isEqualTo(
+    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, 0).obstacle()).isEqualTo(
         "A loop takes an estimated 190 ms on processors and 220 ms on GPUs. To use a GPU anyway, set `gpu`=1, or gpus-required on a node.");
-    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, false, 1).gpus()).isEqualTo(1);
+    assertThat(HardwareChoice.ofGpus(new Gpus(1, 1), () -> work, 1).gpus()).isEqualTo(1);
   }
 
   @Test
@@ -147,13 +127,13 @@ class HardwareChoiceTest {
 
   @Test
   void shouldNotDivideATrialAmongGpus() {
-    assertThat(HardwareChoice.ofGpus(new Gpus(2, 2), () -> new Workload(NETWORK.withoutLearning(), 1, 1, HEAP), false, 0))
+    assertThat(HardwareChoice.ofGpus(new Gpus(2, 2), () -> new Workload(NETWORK.withoutLearning(), 1, 1, HEAP), 0))
         .isEqualTo(new HardwareChoice(0, "Too small."));
   }
 
   @Test
   void shouldAcceptRequiredGpusThatHoldATestedNetworkTogether() {
-    assertThat(HardwareChoice.ofGpus(new Gpus(2, 2), () -> new Workload(NETWORK.withoutLearning(), 1, 1, HEAP), false, 2).gpus())
+    assertThat(HardwareChoice.ofGpus(new Gpus(2, 2), () -> new Workload(NETWORK.withoutLearning(), 1, 1, HEAP), 2).gpus())
         .isEqualTo(2);
   }
 

@@ -49,7 +49,6 @@ public final class NetworkTrainer {
   private final LocalNetworkPart part;
 
   private NetworkTrainer(Backend backend, Experiment experiment, NetworkCut cut, @Nullable RemoteSpikes remote) {
-    experiment.requireSimulated(backend);
     config = experiment.config();
     constants = experiment.model().constants();
     tasks = experiment.trainedTasks();

@@ -226,9 +226,6 @@ public final class TestedNetwork {
     if (shards != null) {
       return runOn(shards, batch, records);
     }
-    if (batch.trials().stream().anyMatch(each -> experiment.tasks().get(each.task()).stimulation().isPresent())) {
-      experiment.requireSimulated(source.backend());
-    }
     TrialDivision division = source.division();
     double seconds = DividedBatch.seconds(batch, experiment.config());
     return division == null || batch.trials().size() < 2 || !division.isWorthwhile(seconds)

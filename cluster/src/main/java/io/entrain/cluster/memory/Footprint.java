@@ -83,9 +83,8 @@ public record Footprint(
       // The shards report what is wrong with the files.
     }
     NetworkSize size = learns ? trained : trained.withoutLearning();
-    boolean stimulated = !ExperimentFiles.stimulations(directory).isEmpty();
     Optional<Backend> gpus = Backend.named(Backend.GPU);
-    boolean possible = gpus.flatMap(backend -> backend.unsupported(config, stimulated)).isEmpty();
+    boolean possible = gpus.flatMap(backend -> backend.unsupported(config)).isEmpty();
     NeuronMemory memory = NeuronMemory.of(size, tasks);
     return new Footprint(
         size.neurons(), memory.bytes(), memory.threadBytes(), possible,

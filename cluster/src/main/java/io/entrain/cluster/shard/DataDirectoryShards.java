@@ -74,7 +74,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
   }
 
   private EpochShards initialPassShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
-    Backend backend = backend(order, () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false), false);
+    Backend backend = backend(order, () -> new NetworkSize(directory.loaded().experiment(), 0, 0, false));
     InitialPassRunner runner = InitialPassRunner
         .draw(backend, directory, order.own().shards(), threadsEach(order, directory.loaded().experiment()), links.remote());
     return new InitialPassShards(runner, hardware.isGpus(backend), links);
@@ -94,9 +94,7 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   private EpochShards trialShards(EpochOrder order, ExperimentDirectory directory, EpochLinks links) {
     Experiment experiment = Experiment.read(directory, order.own().range());
-    Backend backend = backend(
-        order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning(),
-        experiment.hasStimulations());
+    Backend backend = backend(order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()).withoutLearning());
     NetworkCut cut = new NetworkCut(order.own().shards(), backend.partitions(threadsEach(order, experiment.config())));
     TrialFolder folder = new TrialFolder(directory.path(), Objects.requireNonNull(order.trials()));
     ShardTrials trials = new ShardTrials(directory.path(), folder.order(), experiment, backend, cut, links.remote());
@@ -107,15 +105,14 @@ public record DataDirectoryShards(@Nullable LinkAcceptor acceptor, NodeHardware 
 
   /** A separate method, so that the synapses of the experiment are garbage before a checkpoint is read. */
   private Placed place(EpochOrder order, Experiment experiment, EpochLinks links) {
-    Backend backend = backend(
-        order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()), experiment.hasStimulations());
+    Backend backend = backend(order, () -> NetworkSize.of(experiment.config(), experiment.model().plasticSynapses()));
     NetworkTrainer trainer =
         NetworkTrainer.of(backend, experiment, order.own().shards(), threadsEach(order, experiment.config()), links.remote());
     return new Placed(trainer, hardware.isGpus(backend));
   }
 
-  private Backend backend(EpochOrder order, Supplier<NetworkSize> network, boolean stimulated) {
-    return order.own().gpusSlower() ? Backend.processors() : hardware.backend(Part.of(order), network, stimulated);
+  private Backend backend(EpochOrder order, Supplier<NetworkSize> network) {
+    return order.own().gpusSlower() ? Backend.processors() : hardware.backend(Part.of(order), network);
   }
 
   /** A node leaves threads unused that would slow a small network down. A command has chosen its number already. */

@@ -111,15 +111,14 @@ public final class NodeHardware {
    * Chooses the hardware for a new network part. Blocks while the GPUs are opened.
    *
    * @param network size of the whole network; computed only if there are GPUs
-   * @param stimulated whether it has tasks in which neurons were stimulated
    * @throws NetworkPartLostException if GPUs are required and none works any more; the node ends then
    * @throws ConfigException if GPUs are required and cannot simulate this network
    */
-  Backend backend(Part part, Supplier<NetworkSize> network, boolean stimulated) {
+  Backend backend(Part part, Supplier<NetworkSize> network) {
     failure().ifPresent(reason -> {
       throw new NetworkPartLostException(reason);
     });
-    Optional<String> obstacle = gpus.flatMap(backend -> backend.unavailable().or(() -> obstacle(backend, part, network.get(), stimulated)));
+    Optional<String> obstacle = gpus.flatMap(backend -> backend.unavailable().or(() -> obstacle(backend, part, network.get())));
     if (obstacle.isPresent() && required) {
       shortages.remove(part); // The run ends; if it is resumed, other processes may have left the GPUs.
       throw new ConfigException("this node may simulate with GPUs only: " + obstacle.get());
@@ -128,9 +127,9 @@ public final class NodeHardware {
     return obstacle.isPresent() ? Backend.processors() : gpus.orElseGet(Backend::processors);
   }
 
-  private Optional<String> obstacle(Backend backend, Part part, NetworkSize network, boolean stimulated) {
+  private Optional<String> obstacle(Backend backend, Part part, NetworkSize network) {
     int working = working();
-    return backend.unsupported(network.config(), stimulated).or(() -> Optional.ofNullable(shortages.get(part)))
+    return backend.unsupported(network.config()).or(() -> Optional.ofNullable(shortages.get(part)))
         // A GPU that fails during the check says nothing about the network: the others take its place, or the epoch reports the failure.
         .or(() -> backend.unsupported(network.part(part.neurons()), working).filter(_ -> working() == working));
   }

@@ -39,11 +39,6 @@ public final class ListedDevices implements Backend {
   }
 
   @Override
-  public Optional<String> unableToHold() {
-    return Optional.of("they hold nothing");
-  }
-
-  @Override
   public int partitions(int threads) {
     return working;
   }

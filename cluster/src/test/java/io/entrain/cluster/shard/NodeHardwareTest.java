@@ -33,7 +33,7 @@ class NodeHardwareTest {
     assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 2, 50, 0, false));
     devices.working = 1;
     assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 1, 50, 0, false));
-    assertThat(hardware.backend(PART, () -> NETWORK, false)).isSameAs(devices);
+    assertThat(hardware.backend(PART, () -> NETWORK)).isSameAs(devices);
   }
 
   @Test
@@ -42,15 +42,15 @@ class NodeHardwareTest {
     devices.working = 0;
     assertThat(hardware.capacity()).isEqualTo(new Capacity(8, 0, 50, 0, false));
     assertThat(hardware.capacity().speed(true)).isEqualTo(8);
-    assertThat(hardware.backend(PART, () -> NETWORK, false).name()).isEqualTo(Backend.processors().name());
+    assertThat(hardware.backend(PART, () -> NETWORK).name()).isEqualTo(Backend.processors().name());
     assertThat(hardware.failure()).isEmpty();
   }
 
   @Test
   void shouldUseProcessorsForNetworksThatGpusCannotSimulate() {
     devices.universal = false;
-    assertThat(hardware(false).backend(PART, () -> NETWORK, false).name()).isEqualTo(Backend.processors().name());
-    assertThatThrownBy(() -> hardware(true).backend(PART, () -> NETWORK, false)).isInstanceOf(ConfigException.class)
+    assertThat(hardware(false).backend(PART, () -> NETWORK).name()).isEqualTo(Backend.processors().name());
+    assertThatThrownBy(() -> hardware(true).backend(PART, () -> NETWORK)).isInstanceOf(ConfigException.class)
         .hasMessage("this node may simulate with GPUs only: these cells are too strange");
   }
 
@@ -58,25 +58,19 @@ class NodeHardwareTest {
   void shouldUseProcessorsOnlyForThePartForWhichMemoryRanOut() {
     NodeHardware hardware = hardware(false);
     hardware.failed(PART, SHORTAGE);
-    assertThat(hardware.backend(PART, () -> NETWORK, false).name()).isEqualTo(Backend.CPU);
-    assertThat(hardware.backend(new NodeHardware.Part("run", 32), () -> NETWORK, false)).isSameAs(devices);
-    assertThat(hardware.backend(new NodeHardware.Part("other", 64), () -> NETWORK, false)).isSameAs(devices);
+    assertThat(hardware.backend(PART, () -> NETWORK).name()).isEqualTo(Backend.CPU);
+    assertThat(hardware.backend(new NodeHardware.Part("run", 32), () -> NETWORK)).isSameAs(devices);
+    assertThat(hardware.backend(new NodeHardware.Part("other", 64), () -> NETWORK)).isSameAs(devices);
   }
 
   @Test
   void shouldRefuseARunOnceIfRequiredGpusRanOutOfMemory() {
     NodeHardware hardware = hardware(true);
     hardware.failed(PART, SHORTAGE);
-    assertThatThrownBy(() -> hardware.backend(PART, () -> NETWORK, false))
+    assertThatThrownBy(() -> hardware.backend(PART, () -> NETWORK))
         .hasMessage("this node may simulate with GPUs only: GPU 0 has too little memory: it is full.");
     assertThat(hardware.failure()).isEmpty();
-    assertThat(hardware.backend(PART, () -> NETWORK, false)).isSameAs(devices);
-  }
-
-  @Test
-  void shouldUseProcessorsForStimulatedNeurons() {
-    assertThat(hardware(false).backend(PART, () -> NETWORK, true).name()).isEqualTo(Backend.CPU);
-    assertThatThrownBy(() -> hardware(true).backend(PART, () -> NETWORK, true)).hasMessageEndingWith("GPUs only: they hold nothing");
+    assertThat(hardware.backend(PART, () -> NETWORK)).isSameAs(devices);
   }
 
   @Test
@@ -85,7 +79,7 @@ class NodeHardwareTest {
     assertThat(hardware.failure()).isEmpty();
     devices.working = 0;
     assertThat(hardware.failure()).hasValue("GPU 0 has failed: it is broken.");
-    assertThatThrownBy(() -> hardware.backend(PART, () -> NETWORK, false)).isInstanceOf(NetworkPartLostException.class)
+    assertThatThrownBy(() -> hardware.backend(PART, () -> NETWORK)).isInstanceOf(NetworkPartLostException.class)
         .hasMessage("GPU 0 has failed: it is broken.");
   }
 }

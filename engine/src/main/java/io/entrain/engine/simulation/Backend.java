@@ -46,16 +46,6 @@ public interface Backend {
     return Optional.empty();
   }
 
-  /** Why this backend cannot hold neurons at their targets, as {@link NeuronPerturbation} describes it, as a sentence; empty if it can. */
-  default Optional<String> unableToHold() {
-    return Optional.empty();
-  }
-
-  /** As {@link #unsupported(ExperimentConfig)}. {@code stimulated}: whether the network has tasks in which neurons were stimulated. */
-  default Optional<String> unsupported(ExperimentConfig config, boolean stimulated) {
-    return unsupported(config).or(() -> stimulated ? unableToHold() : Optional.empty());
-  }
-
   /** One backend for each device. The processors of a machine count as one device. */
   default List<Backend> devices() {
     return List.of(this);

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param course multiplies the drive; null: it is constant
  */
 public record NeuronPerturbation(int first, int last, double[] drive, BitSet silenced, BitSet held, @Nullable Course course) {
-  /** Why only processors simulate a change with a course. */
-  public static final String COURSE_NEEDS_PROCESSORS = "GPUs cannot simulate a drive that changes in time.";
-
   /**
    * Factors of the drive over time. The arrays are not copied.
    *

@@ -2,7 +2,6 @@ package io.entrain.gpu.layout;
 
 import io.entrain.config.CovarianceConfig;
 import io.entrain.config.ExperimentConfig;
-import io.entrain.config.GlifConfig;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.RollingWindow;
 import io.entrain.config.TimeConfig;
@@ -32,14 +31,8 @@ public final class MemoryPlan {
 
   private static final int TRANSFER_ENTRY = 24;
 
-  /** Arrays with a number of the state for each neuron: currents, their constants, potentials and errors. */
-  private static final int STATE_ARRAYS = 11 + TrialSegments.EXTERNAL_ROWS;
-
-  /** The same for the constants and the state of cells. A GLIF cell has more for each after-spike current. */
-  private static final int LIF_ARRAYS = 2;
-
-  private static final int GLIF_ARRAYS = 12;
-  private static final int AFTER_SPIKE_ARRAYS = 4;
+  /** Arrays with a number of the state for each neuron: currents, their constants, potentials, guidance and errors. */
+  private static final int STATE_ARRAYS = 12 + TrialSegments.EXTERNAL_ROWS;
 
   /** Bytes for each neuron that do not depend on the precision: spike counts, refractory periods, sums, and moments of the correlation. */
   private static final int FIXED_STATE = 2 * Integer.BYTES + (TrialSegments.CURRENT_SUMS + 5) * Double.BYTES;
@@ -175,18 +168,16 @@ public final class MemoryPlan {
 
   private long state() {
     TimeConfig time = config.time();
-    int cells =
-        config.dynamics().cell() instanceof GlifConfig glif
-            ? GLIF_ARRAYS + AFTER_SPIKE_ARRAYS * glif.afterSpikeCurrents().size()
-            : LIF_ARRAYS;
-    long arrays = STATE_ARRAYS + cells + (long) CHARGES * time.delaySteps();
+    CellMemory cell = CellMemory.of(config);
+    long arrays = STATE_ARRAYS + (long) CHARGES * time.delaySteps();
     long rolling = (long) RollingWindow.of(time).overlappingRows() * Double.BYTES;
     long spikes = bitmaps(presynaptic().count(), time.learningInterval() + 2 * time.delaySteps() + 1) + bitmaps(neurons, time.delaySteps());
     long traces = size.learns() ? presynaptic().count() * (real + 2 * Double.BYTES) : 0;
     long feedForward = presynaptic().feedForward();
     long drawnAhead = bitmaps(feedForward, TrialSegments.STEPS) + (size.learns() ? feedForward * TrialSegments.EXPECTED_TRACES * real : 0);
     long noise = config.dynamics().noise().generator() == NoiseGenerator.TABLE ? NormalTable.SIZE * real : 0;
-    return neurons * (arrays * real + FIXED_STATE + rolling) + spikes + traces + drawnAhead + noise;
+    long neuronBytes = arrays * real + cell.constantBytes() + cell.stateBytes() + FIXED_STATE + rolling;
+    return neurons * neuronBytes + spikes + traces + drawnAhead + noise;
   }
 
   /** Bytes of a ring with the spikes of some neurons in at least this number of steps. */

@@ -12,8 +12,12 @@ import java.util.function.Function;
 
 /** Generalised leaky integrate-and-fire neurons. Constants of features that the model does not have are zero. */
 final class DeviceGlifCells implements DeviceCells {
+  /** The parts of the threshold that adapt. */
+  private static final int THRESHOLDS = 2;
+
   private final Device device;
   private final NeuronRange range;
+  private final CellCheck check;
   private final int currents;
   private final boolean adapting;
 
@@ -21,12 +25,12 @@ final class DeviceGlifCells implements DeviceCells {
   private final List<DeviceBuffer> constants;
 
   private final List<DeviceBuffer> adaptation;
-  private final List<DeviceBuffer> adaptingThresholds;
   private final List<DeviceBuffer> currentConstants;
-  private final DeviceBuffer afterSpike;
+  private final DeviceBuffer state;
   private final DivergenceReport divergence;
 
-  DeviceGlifCells(Device device, GlifModel model, NeuronRange range, double dtMs) {
+  DeviceGlifCells(Device device, GlifModel model, NeuronRange range, double dtMs, int trials, CellCheck check) {
+    this.check = check;
     this.device = device;
     this.range = range;
     currents = model.afterSpikeCurrents().size();
@@ -45,14 +49,13 @@ final class DeviceGlifCells implements DeviceCells {
             optional(model.spikeAdaptation(), GlifModel.SpikeAdaptation::jump, 1),
             optional(model.voltageAdaptation(), GlifModel.VoltageAdaptation::coupling, 1),
             optional(model.voltageAdaptation(), GlifModel.VoltageAdaptation::rate, -dtMs));
-    adaptingThresholds = List.of(device.zeros(range.size()), device.zeros(range.size()));
     currentConstants =
         List.of(
             ofCurrents(model, GlifModel.AfterSpikeCurrent::rate, -dtMs),
             ofCurrents(model, GlifModel.AfterSpikeCurrent::factor, 1),
             ofCurrents(model, GlifModel.AfterSpikeCurrent::jump, 1));
-    afterSpike = device.zeros((long) currents * range.size());
-    divergence = DivergenceReport.allocate(device);
+    state = device.zeros((long) trials * (THRESHOLDS + currents) * range.size());
+    divergence = DivergenceReport.allocate(device, trials);
   }
 
   private DeviceBuffer values(double[] ofNetwork, double factor) {
@@ -71,18 +74,12 @@ final class DeviceGlifCells implements DeviceCells {
   }
 
   @Override
-  public String kernel() {
-    return "steps_glif";
+  public String name() {
+    return "glif";
   }
 
   @Override
-  public void begin() {
-    adaptingThresholds.forEach(threshold -> threshold.fill(0));
-    afterSpike.fill(0);
-  }
-
-  @Override
-  public void requireBounded(CellCheck check) {
+  public void requireBounded() {
     divergence.take().ifPresent(
         number -> check.requireBounded(range.from() + number.place() / 2, number.step(), number.place() % 2 == 0, number.value()));
   }
@@ -91,8 +88,7 @@ final class DeviceGlifCells implements DeviceCells {
   public void addTo(KernelArguments arguments) {
     constants.forEach(arguments::pointer);
     adaptation.forEach(arguments::pointer);
-    adaptingThresholds.forEach(arguments::pointer);
     currentConstants.forEach(arguments::pointer);
-    arguments.pointer(afterSpike).pointer(divergence.buffer()).int32(currents).int32(range.size()).int32(adapting ? 1 : 0);
+    arguments.pointer(state).pointer(divergence.buffer()).int32(currents).int32(range.size()).int32(adapting ? 1 : 0);
   }
 }

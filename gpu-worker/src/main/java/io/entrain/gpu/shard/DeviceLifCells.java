@@ -19,13 +19,8 @@ final class DeviceLifCells implements DeviceCells {
   }
 
   @Override
-  public String kernel() {
-    return "steps_lif";
-  }
-
-  @Override
-  public void begin() {
-    // The potential is all of the state.
+  public String name() {
+    return "lif";
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.entrain.gpu.shard;
 
-import io.entrain.cell.CellCheck;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.gpu.driver.DeviceBuffer;
@@ -13,7 +13,6 @@ import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.Launch;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.layout.Blocks;
-import io.entrain.gpu.layout.PlasticLayout;
 import io.entrain.gpu.layout.TrialSegments;
 import io.entrain.network.NeuronRange;
 import java.lang.foreign.MemorySegment;
@@ -23,16 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class DeviceNeurons {
   private final Device device;
   private final TimeConfig time;
-  private final PlasticLayout layout;
   private final NeuronRange range;
   private final Blocks blocks;
   private final DeviceSynapses synapses;
   private final DeviceCurrents currents;
   private final DeviceCells cells;
-  private final CellCheck check;
   private final DeviceNoise noise;
   private final DeviceStimulus stimulus;
   private final DeviceFeedForward feedForward;
+  private final DeviceGuidance guidance;
   private final int refractorySteps;
   private final DeviceBuffer potentials;
   private final DeviceBuffer potentialsBeforeReset;
@@ -42,53 +40,64 @@ final class DeviceNeurons {
   private final Kernel kernel;
   private final KernelArguments arguments = new KernelArguments();
   private TrialKind kind = TrialKind.INITIAL;
-  /** Null except in guided loops. */
-  private @Nullable DeviceGuidance guidance;
   private @Nullable DevicePerturbation perturbation;
 
-  DeviceNeurons(Device device, NetworkModel model, DeviceInputs inputs, DeviceExchange exchange) {
+  DeviceNeurons(Device device, NetworkModel model, DeviceInputs inputs, DeviceExchange exchange, DeviceTargets targets) {
     NeuronConstants constants = model.constants();
     NeuronRange range = inputs.layout().range();
     this.device = device;
     time = model.time();
-    layout = inputs.layout();
     this.range = range;
     this.exchange = exchange;
     blocks = inputs.blocks();
     synapses = inputs.synapses();
     currents = new DeviceCurrents(device, constants.synapses(), range);
-    check = new CellCheck(constants);
-    check.requireStable(range);
-    cells = DeviceCells.of(device, constants.cell(), range, constants.synapses().dtMs());
+    cells = DeviceCells.of(device, constants, range, 1);
     noise = new DeviceNoise(device, constants.noise(), range, TrialSegments.STEPS, model.learning().noiseInError());
     stimulus = new DeviceStimulus(device, time, range.size());
     feedForward = new DeviceFeedForward(device, time, inputs.presynaptic());
+    guidance = new DeviceGuidance(device, time, inputs.layout(), targets);
     refractorySteps = constants.refractorySteps();
     potentials = device.zeros(range.size());
     potentialsBeforeReset = device.zeros(range.size());
     refractoryUntil = device.integers(range.size());
     spikeCounts = device.integers(range.size());
-    kernel = device.kernel(cells.kernel());
+    kernel = device.kernel("steps_" + cells.name());
   }
 
   /** Resets the state to that before step 1. */
-  void begin(TrialKind trialKind, TrialInputs inputs, DeviceTargets targets) {
+  void begin(TrialKind trialKind, TrialInputs inputs) {
     kind = trialKind;
     double[] v0 = new double[range.size()];
     inputs.initialPotentials(range, v0);
     device.write(potentials, 0, RealArray.copyOf(device.precision(), v0, v0.length), 0, v0.length);
     currents.begin(inputs);
-    cells.begin();
     if (noise.isPresent()) {
       noise.begin(inputs.noise(range));
     }
     stimulus.begin(kind == TrialKind.INITIAL ? null : inputs.stimulus(range));
     feedForward.begin(kind, inputs);
-    double share = kind == TrialKind.TRAINING ? inputs.guidance() : 0;
-    guidance = share == 0 ? null : new DeviceGuidance(device, time, layout, inputs.targets(), targets, share);
-    perturbation = inputs.perturbation().map(change -> new DevicePerturbation(device, change, range)).orElse(null);
+    guidance.begin(inputs, kind == TrialKind.TRAINING ? inputs.guidance() : 0);
+    perturbation = inputs.perturbation().map(this::onDevice).orElse(null);
     refractoryUntil.fill(-1);
     spikeCounts.fill(0);
+  }
+
+  /** Successive trials often have the same change, whose course can be large. */
+  private DevicePerturbation onDevice(NeuronPerturbation change) {
+    return perturbation != null && perturbation.change().equals(change)
+        ? perturbation
+        : new DevicePerturbation(device, change, range, time.steps());
+  }
+
+  /** The address of the bitmap of the neurons that are held in a step; 0 if there are none. */
+  long heldIn(int step) {
+    return perturbation == null ? 0 : perturbation.heldIn(step);
+  }
+
+  /** Selects the inputs of a launch that begins with this step. Returns the last step that has the same ones. */
+  int advanceInputsTo(int step) {
+    return Math.min(currents.external().advanceTo(step), guidance.sameTargetsUntil(step));
   }
 
   DeviceFeedForward feedForward() {
@@ -118,11 +127,7 @@ final class DeviceNeurons {
     currents.addTo(arguments);
     noise.addTo(arguments);
     stimulus.addTo(arguments);
-    if (guidance == null) {
-      DeviceGuidance.addNoneTo(arguments);
-    } else {
-      guidance.addTo(arguments, first);
-    }
+    guidance.addTo(arguments, first);
     if (perturbation == null) {
       DevicePerturbation.addNoneTo(arguments);
     } else {
@@ -145,7 +150,7 @@ final class DeviceNeurons {
 
   /** Refuses the cells if their state has diverged in the steps so far. */
   void requireBounded() {
-    cells.requireBounded(check);
+    cells.requireBounded();
   }
 
   /** Adds the charge of spikes from all ranges; see {@link DeviceSynapses#deliver}. */

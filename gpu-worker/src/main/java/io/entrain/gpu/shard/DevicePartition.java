@@ -71,7 +71,7 @@ class DevicePartition implements Partition {
     NeuronRange range = inputs.layout().range();
     exchange = new DeviceExchange(device);
     targets = new DeviceTargets(device, range, time.targetRows());
-    neurons = new DeviceNeurons(device, model, inputs, exchange);
+    neurons = new DeviceNeurons(device, model, inputs, exchange, targets);
     int delay = time.delaySteps();
     spikes = new SpikeHistory(device, presynaptic.words(), time.learningInterval() + 2 * delay + 1);
     ownSpikes = new SpikeHistory(device, Math.ceilDiv(range.size(), Blocks.WARP), delay);
@@ -124,7 +124,7 @@ class DevicePartition implements Partition {
     device.run(() -> {
       inputs.weights().rows().synchronise();
       exchange.begin();
-      neurons.begin(kind, trialInputs, targets);
+      neurons.begin(kind, trialInputs);
       if (trialObserver instanceof CorrelationMeter.OfRange meter) {
         observer = TrialObserver.NOTHING;
         sampler = new DeviceCorrelation(device, meter, range(), targets, currentSums);
@@ -151,7 +151,7 @@ class DevicePartition implements Partition {
     int step = first;
     while (step <= last) {
       int end = endOfLaunch(step, Math.min(last, prepare(step)));
-      end = Math.min(end, neurons.currents().external().advanceTo(step));
+      end = Math.min(end, neurons.advanceInputsTo(step));
       if (sampler != null) {
         end = sampler.prepare(step, end);
       }

@@ -99,7 +99,7 @@ final class DeviceTrainablePartition extends DevicePartition implements Trainabl
     int row = time.targetRow(step);
     gain.update(traces.values());
     DeviceBuffer learned = bounds == null ? inputs.weights().buffer() : bounds.unlimited();
-    inputs.weights().update(step, learned, gain.vectors(), neurons.currents(), targets.address(table, row), weightStep);
+    inputs.weights().update(step, learned, gain.vectors(), neurons, targets.address(table, row), weightStep);
     if (bounds != null && weightStep != WeightStep.NONE) {
       bounds.apply((long) loop * time.targetRows() + row, gain);
     }

@@ -43,7 +43,7 @@ final class DeviceWeights {
     columns = device.copyOf(layout.columnTable());
     weights = device.copyOf(initial);
     errors = device.reals(layout.range().size(), _ -> Double.NaN);
-    divergence = DivergenceReport.allocate(device);
+    divergence = DivergenceReport.allocate(device, 1);
     digest = device.copyOf(new long[1]);
     rows = new DeviceRows(device, layout.range().size(), RowPlaces.ofWeights(layout), weights, "copy_weights");
     kernel = device.kernel("weights");
@@ -60,20 +60,22 @@ final class DeviceWeights {
   }
 
   /**
-   * Corrects all weights: {@code e = w'r + (ue + ui + noise) - target; w = w - e k / (1 + r'k)}, or as {@code weightStep} says.
+   * Corrects all weights: {@code e = w'r + (ue + ui + noise) - target; w = w - e k / (1 + r'k)}, or as {@code weightStep} says. The
+   * error of a held neuron counts as 0.
    *
    * @param learned the weights: these, or those before they are limited
    * @param vectors r and k of this update
    * @param targets address of the target currents of all neurons of the range
    */
   void update(
-      int step, DeviceBuffer learned, GainVectors vectors, DeviceCurrents currents, long targets, WeightStep weightStep) {
+      int step, DeviceBuffer learned, GainVectors vectors, DeviceNeurons neurons, long targets, WeightStep weightStep) {
     if (layout.matrices() == 0) {
       return;
     }
     arguments.clear().pointer(columns).pointer(vectors.r()).pointer(vectors.k()).pointer(learned);
-    currents.addBalanced(arguments);
-    arguments.int64(targets).pointer(errors).pointer(divergence.buffer()).int32(step).int32(code(weightStep));
+    neurons.currents().addBalanced(arguments);
+    arguments.int64(targets).int64(neurons.heldIn(step - 1)); // the currents are those of the step before
+    arguments.pointer(errors).pointer(divergence.buffer()).int32(step).int32(code(weightStep));
     kernel.launch(Launch.of(layout.matrices(), LANES, 0), arguments);
   }
 

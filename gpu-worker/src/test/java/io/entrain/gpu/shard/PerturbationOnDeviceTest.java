@@ -1,9 +1,7 @@
 package io.entrain.gpu.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.perturbation.DrivePattern;
@@ -27,6 +25,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests perturbations of a network with noise in pairs of trials, on processors and on a device. */
 class PerturbationOnDeviceTest {
@@ -70,14 +70,13 @@ class PerturbationOnDeviceTest {
     return new Change.Drive("neuron > 0", 0.2, new DrivePattern("0123abcd", new CurrentTable("pattern", new double[][][] {factors})));
   }
 
-  @Test
-  void shouldGiveEachNeuronItsCurrentButRefuseOneThatChanges() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void shouldGiveEachNeuronItsCurrentInEachRow(int rows) throws IOException {
     new SmallExperiment(directory, PARAMETERS).init();
     List<PerturbationResults> results = new ArrayList<>();
-    assertThat(results(new TestBackend(), patterned(1), results)).isEqualTo(results(Backend.processors(), patterned(1), results));
+    assertThat(results(new TestBackend(), patterned(rows), results)).isEqualTo(results(Backend.processors(), patterned(rows), results));
     assertThat(Arrays.stream(changes(results.getFirst())).sum()).isPositive();
-    assertThatThrownBy(() -> results(new TestBackend(), patterned(2), results)).isInstanceOf(ConfigException.class)
-        .hasMessageStartingWith("GPUs cannot simulate a drive that changes in time");
   }
 
   @Test

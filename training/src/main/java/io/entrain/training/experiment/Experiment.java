@@ -9,7 +9,6 @@ import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
-import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.ExpectedTraces;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.files.DataFileException;
@@ -212,19 +211,6 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
   /** Whether the task of a stimulation is among the {@link #trainedTasks}. */
   public static boolean isTrained(Stimulation stimulation, boolean coupled) {
     return stimulation.learned() && !coupled;
-  }
-
-  /**
-   * Checks that some hardware can simulate all tasks.
-   *
-   * @throws ConfigException if it cannot
-   */
-  public void requireSimulated(Backend backend) {
-    if (hasStimulations()) {
-      backend.unableToHold().ifPresent(reason -> {
-        throw new ConfigException(reason + " Train and test this network on processors.");
-      });
-    }
   }
 
   /** Whether neurons were stimulated in some tasks. */
