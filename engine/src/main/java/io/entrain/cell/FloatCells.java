@@ -5,6 +5,8 @@ import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -33,6 +35,11 @@ public interface FloatCells {
 
   /** Membrane potentials, in the layout of {@link FloatNeuronArrays}. Noise of the voltage is added to them between steps. */
   float[] potentials();
+
+  /** The arrays that hold all that the cells keep from step to step; empty if they keep it in another form. */
+  default Optional<List<float[]>> state() {
+    return Optional.empty();
+  }
 
   /** Sets the negligible numbers of a built-in cell to zero, see {@link io.entrain.engine.synapse.FloatDecay}. */
   default void endDecay() {}

@@ -7,6 +7,8 @@ import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -146,6 +148,11 @@ final class FloatGlifCells implements FloatCells {
     for (float[] current : afterSpike) {
       FloatDecay.end(current);
     }
+  }
+
+  @Override
+  public Optional<List<float[]>> state() {
+    return Optional.of(Stream.concat(Stream.of(v, spikeThreshold, voltageThreshold, refractoryUntil), Arrays.stream(afterSpike)).toList());
   }
 
   @Override

@@ -7,6 +7,8 @@ import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 
 /** Leaky integrate-and-fire neurons. {@link FloatLifKernel} has the equation and modifies the fields. */
 final class FloatLifCells implements FloatCells {
@@ -74,6 +76,11 @@ final class FloatLifCells implements FloatCells {
   @Override
   public void endDecay() {
     FloatDecay.end(v);
+  }
+
+  @Override
+  public Optional<List<float[]>> state() {
+    return Optional.of(List.of(v, refractoryUntil));
   }
 
   @Override

@@ -65,8 +65,10 @@ public final class FluctuatingCurrents {
    *
    * @param kind the kind of trial, which selects the random streams
    * @param sign -1 gives the opposite currents, and 1 the drawn ones
+   * @param constants what {@link TrialCurrents#draw} returns for the trial and the range
    */
-  public FluctuatingCurrents(TrialCurrents model, long seed, String kind, int trial, int sign, NeuronRange range, double dtMs) {
+  public FluctuatingCurrents(
+      TrialCurrents model, long seed, String kind, int trial, int sign, NeuronRange range, double dtMs, double[] constants) {
     interval = (int) Math.max(1, Math.round(INTERVAL_MS / dtMs));
     decay = (float) StrictMath.exp(-interval * dtMs / model.timeCourse().tauMs());
     amplitude = (float) (sign * Math.sqrt(1 - model.timeCourse().constantShare()));
@@ -78,7 +80,6 @@ public final class FluctuatingCurrents {
     highest = new double[size];
     sums = new float[size];
     currents = new double[size];
-    double[] constants = model.draw(seed, kind, trial, range);
     for (int i = 0; i < size; i++) {
       int neuron = range.from() + i;
       setNeuron(i, model, neuron, sign * constants[i]);
@@ -108,23 +109,51 @@ public final class FluctuatingCurrents {
 
   /** The current of each neuron of the range; valid until the next call. The steps of successive calls must not decrease. */
   public double[] at(int step) {
-    while (drawnRows <= step / interval) {
-      drawRow(drawnRows++);
+    int row = step / interval;
+    if (drawnRows <= row) {
+      while (drawnRows <= row) {
+        drawRow(drawnRows++);
+      }
+      sumParts();
     }
     return currents;
   }
 
   private void drawRow(int row) {
     float innovation = row == 0 ? amplitude : amplitude * (float) Math.sqrt(1 - decay * decay);
-    factors.values().forEach(ofGroup -> ofGroup.advance(row, decay, innovation));
+    for (Processes ofGroup : factors.values()) {
+      ofGroup.advance(row, decay, innovation);
+    }
     privateParts.advance(row, decay, innovation);
+  }
+
+  private void sumParts() {
     Arrays.fill(sums, 0);
     for (Run run : runs) {
-      for (int factor = 0; factor < loadings.length; factor++) {
+      int factor = 0;
+      for (; factor + 4 <= loadings.length; factor += 4) {
+        addFourFactors(factor, run);
+      }
+      for (; factor < loadings.length; factor++) {
         addFactor(loadings[factor], run.factors[factor], run.from, run.to);
       }
     }
     addPrivatePartsAndClip(privateParts.values);
+  }
+
+  /** Adds them in the same order as four calls of {@link #addFactor}, in one pass. */
+  private void addFourFactors(int first, Run run) {
+    float[] a = loadings[first];
+    float[] b = loadings[first + 1];
+    float[] c = loadings[first + 2];
+    float[] d = loadings[first + 3];
+    float ofA = run.factors[first];
+    float ofB = run.factors[first + 1];
+    float ofC = run.factors[first + 2];
+    float ofD = run.factors[first + 3];
+    for (int i = run.from; i < run.to; i++) {
+      sums[i] = sums[i] + a[i] * ofA + b[i] * ofB + c[i] * ofC + d[i] * ofD;
+    }
   }
 
   private void addFactor(float[] ofNeurons, float value, int from, int to) {

@@ -21,7 +21,7 @@ class FluctuatingCurrentsTest {
       DoubleStream.generate(() -> 1).limit(40).toArray(), new TimeCourse(0.25, 50));
 
   private static FluctuatingCurrents currents(int trial, int sign, NeuronRange range) {
-    return new FluctuatingCurrents(MODEL, 7, "test", trial, sign, range, DT_MS);
+    return new FluctuatingCurrents(MODEL, 7, "test", trial, sign, range, DT_MS, MODEL.draw(7, "test", trial, range));
   }
 
   @ParameterizedTest

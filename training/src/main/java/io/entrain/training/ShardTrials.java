@@ -19,6 +19,7 @@ import io.entrain.training.experiment.NetworkCut;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.PartSummary;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardTrials {
   private final Experiment experiment;
-  private final TrialBatch batch;
+  private final List<ProbedTrial> trials;
   private final NetworkCut shards;
   private final LocalNetworkPart network;
 
@@ -42,7 +43,7 @@ public final class ShardTrials {
     this.experiment = experiment;
     this.shards = shards;
     ExperimentConfig config = experiment.config();
-    batch = order.batch();
+    trials = order.batch().probed(experiment);
     SynapseCut cut = SynapseCut.read(order.cut(), order.tonicWeights(), directory, config).orElse(null);
     NetworkModel model = cut == null ? experiment.model() : cut.applyTo(experiment.model());
     network = LocalNetworkPart.withoutLearning(backend, model, shards.partitions(), remote);
@@ -61,7 +62,7 @@ public final class ShardTrials {
    * @param recorded receives what each partition of the shard has recorded, on any thread
    */
   public PartSummary run(int shard, int trial, Consumer<RangeRecord> recorded) {
-    ProbedTrial probed = batch.probed(experiment, trial);
+    ProbedTrial probed = trials.get(trial);
     TrialObserver recorder = range -> new RangeRecorder(experiment.model(), probed.probes(), range, recorded);
     long spikes = shards.run(network, shard, trial, TrialKind.TEST, new DrawnInputs(experiment.model(), probed.definition()), recorder);
     return new PartSummary(shards.shards().get(shard), spikes, null, 0, 0, null, TrialTime.NONE);

@@ -274,12 +274,13 @@ public final class TestedNetwork {
         : new CheckpointStore(directory, experiment.config().digest()).candidates(new RestorePoint.Loop(weightsId().loop()), _ -> {})
             .getFirst();
     TrialReducer reducer = new TrialReducer(experiment.model().neurons());
+    List<ProbedTrial> trials = batch.probed(experiment);
     AtomicInteger next = new AtomicInteger();
     AtomicLong previousNanos = new AtomicLong(System.nanoTime());
     shards.simulate(new RemoteTrials.Order(checkpoint, batch, cutText(), tonicWeights()), parts -> {
       int index = next.getAndIncrement();
       long nanos = System.nanoTime();
-      ProbedTrial trial = batch.probed(experiment, index);
+      ProbedTrial trial = trials.get(index);
       DrawnInputs inputs = new DrawnInputs(experiment.model(), trial.definition());
       records.accept(reducer.reduce(trial, parts, inputs, (nanos - previousNanos.getAndSet(nanos)) * 1e-9), index);
     });

@@ -7,12 +7,15 @@ import io.entrain.engine.simulation.ProbedTrial;
 import io.entrain.engine.simulation.Probes;
 import io.entrain.engine.simulation.TrialDefinition;
 import io.entrain.input.SparseRates;
+import io.entrain.network.NeuronTable;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TaskTables;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,27 +101,44 @@ public record TrialBatch(String stream, boolean antithetic, List<Setting> settin
 
   /** The inputs of the trial with this index in the batch. */
   public DrawnInputs inputs(Experiment experiment, int index) {
-    return new DrawnInputs(experiment.model(), probed(experiment, index).definition());
+    return new DrawnInputs(experiment.model(), definition(experiment, trials.get(index)));
   }
 
-  /** The trial with this index in the batch, for a simulator. */
-  public ProbedTrial probed(Experiment experiment, int index) {
-    Trial trial = trials.get(index);
+  private TrialDefinition definition(Experiment experiment, Trial trial) {
     Setting setting = settings.get(trial.setting);
     TaskTables own = experiment.tasks().get(trial.task);
     TaskTables tables = setting.feedForwardRates.isEmpty() ? own : own.with(setting.feedForwardRates.get(trial.task));
     TrialDefinition usual = RandomTrialInputs.definition(experiment.config(), stream, trial.number, tables, false);
     TrialDefinition changed = setting.perturbation == null ? usual : usual.with(setting.perturbation);
-    return new ProbedTrial(
-        antithetic ? changed.antithetic(PAIR_DISTANCE * experiment.tasks().size()) : changed, setting.probes, trial.task, own.targets());
+    return antithetic ? changed.antithetic(PAIR_DISTANCE * experiment.tasks().size()) : changed;
+  }
+
+  /** The twins of each trial: those with its number and task, whose settings share their tables of feed-forward rates. */
+  private List<ProbedTrial.Twins> twins() {
+    Map<List<SparseRates>, Integer> firstWithRates = new HashMap<>();
+    int[] sameRates = IntStream.range(0, settings.size())
+        .map(setting -> firstWithRates.computeIfAbsent(settings.get(setting).feedForwardRates, _ -> setting)).toArray();
+    Map<Trial, Integer> firstTwins = new HashMap<>();
+    int[] first = new int[trials.size()];
+    int[] counts = new int[trials.size()];
+    for (int index = 0; index < first.length; index++) {
+      Trial trial = trials.get(index);
+      Integer earlier = firstTwins.putIfAbsent(new Trial(trial.number, trial.task, sameRates[trial.setting]), index);
+      first[index] = earlier == null ? index : earlier;
+      counts[first[index]]++;
+    }
+    return Arrays.stream(first).mapToObj(index -> new ProbedTrial.Twins(index, counts[index])).toList();
   }
 
   /** All trials for a simulator. The list computes a trial when it is asked for it, since trials with signals have their own tables. */
   public List<ProbedTrial> probed(Experiment experiment) {
+    List<ProbedTrial.Twins> twins = twins();
     return new AbstractList<>() {
       @Override
       public ProbedTrial get(int index) {
-        return probed(experiment, index);
+        Trial trial = trials.get(index);
+        NeuronTable targets = experiment.tasks().get(trial.task).targets();
+        return new ProbedTrial(definition(experiment, trial), settings.get(trial.setting).probes, trial.task, targets, twins.get(index));
       }
 
       @Override

@@ -4,17 +4,23 @@ import static io.entrain.training.ArrayComparison.wholeArrays;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.engine.simulation.PartitionedTrials;
+import io.entrain.engine.simulation.ProbedTrial;
 import io.entrain.engine.simulation.Probes;
 import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.SimulatedSpikes;
 import io.entrain.engine.simulation.SimulatedTrial;
+import io.entrain.engine.simulation.StimulusRows;
+import io.entrain.engine.simulation.StimulusSource;
+import io.entrain.engine.simulation.TrialDefinition;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.engine.simulation.TrialSimulator;
+import io.entrain.input.SparseRates;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.simulation.OnProcessors;
@@ -25,6 +31,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -101,18 +108,57 @@ class TrialSimulatorTest {
     assertThat(trial.samples().getFirst().get(49 * 3 + 1)).isEqualTo(potentials[3]).isNotZero();
   }
 
+  /** Twins share their lead-in, which ends with step 400, unless they are perturbed or sampled in it. */
   @Test
-  void shouldGiveEachTrialOfABatchItsOwnSetting() {
-    List<TrialBatch.Setting> settings =
-        List.of(TrialBatch.Setting.unchanged(EVERYTHING), silencing(900, IntStream.range(0, 50).toArray()), silencing(500, 60, 61, 101));
-    List<TrialBatch.Trial> trials = IntStream.range(0, 9).mapToObj(index -> new TrialBatch.Trial(index % 2, 0, index % 3)).toList();
+  void shouldGiveTwinsTheRecordsThatEachHasAlone() {
+    Probes sampledEarly = EVERYTHING.with(new Probes.Sampling(SAMPLING.quantities(), SAMPLING.neurons(), 400, 1, 2));
+    List<TrialBatch.Setting> settings = List.of(
+        silencing(400, IntStream.range(0, 105).toArray()), silencing(401, 60, 61, 101), TrialBatch.Setting.unchanged(EVERYTHING),
+        TrialBatch.Setting.unchanged(sampledEarly), silencing(200, IntStream.range(0, 50).toArray()));
+    List<TrialBatch.Trial> trials = IntStream.range(0, 10).mapToObj(index -> new TrialBatch.Trial(index % 2, 0, index / 2)).toList();
 
-    Run together = run(simulator(2, 1), new TrialBatch("test", false, settings, trials));
+    Run together = run(simulator(1, 1), new TrialBatch("test", false, settings, trials));
 
     for (int index = 0; index < trials.size(); index++) {
       TrialBatch single = new TrialBatch("test", false, settings, List.of(trials.get(index)));
       assertSame(together.trials.get(index), run(simulator(1, 1), single).trials.getFirst());
     }
+  }
+
+  @Test
+  void shouldSimulateTheLeadInOfTwinsOnce() {
+    AtomicInteger stimulated = new AtomicInteger();
+    ProbedTrial usual = batch(1).probed(experiment).getFirst();
+    TrialDefinition own = usual.definition();
+    StimulusSource counting = range -> new StimulusRows() {
+      @Override
+      public RealArray row(int row) {
+        stimulated.addAndGet(row == 0 ? 1 : 0);
+        return own.stimulus().rows(range).row(row);
+      }
+
+      @Override
+      public int column() {
+        return 0;
+      }
+    };
+    TrialDefinition counted = new TrialDefinition(own.streams(), 0, 0, counting, own.targets(), own.feedForwardRates(), null, null);
+    ProbedTrial twin = new ProbedTrial(counted, Probes.SPIKES, 0, own.targets(), new ProbedTrial.Twins(0, 3));
+
+    simulator(1, 1).run(List.of(twin, twin, twin), (_, _) -> {});
+
+    assertThat(stimulated).hasValue(1);
+  }
+
+  @Test
+  void shouldTakeTrialsWithOtherInputRatesForNoTwins() {
+    SparseRates halved = SparseRates.mixture(List.of(experiment.tasks().getFirst().feedForwardRates()), 0.5);
+    List<TrialBatch.Setting> settings =
+        List.of(TrialBatch.Setting.unchanged(EVERYTHING), new TrialBatch.Setting(null, List.of(halved), EVERYTHING), silencing(900, 1));
+    List<TrialBatch.Trial> trials = IntStream.range(0, 3).mapToObj(setting -> new TrialBatch.Trial(0, 0, setting)).toList();
+
+    assertThat(new TrialBatch("test", false, settings, trials).probed(experiment)).map(ProbedTrial::twins)
+        .containsExactly(new ProbedTrial.Twins(0, 2), new ProbedTrial.Twins(1, 1), new ProbedTrial.Twins(0, 2));
   }
 
   @Test

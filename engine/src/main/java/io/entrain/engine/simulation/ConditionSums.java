@@ -110,8 +110,10 @@ public record ConditionSums(int trials, int currentExponent, long[][] currents, 
     }
 
     private static void addScaled(double[] terms, int exponent, long[] sums) {
+      double first = Math.scalb(1.0, exponent / 2); // a single factor would be infinite if all targets are 0
+      double second = Math.scalb(1.0, exponent - exponent / 2);
       for (int i = 0; i < sums.length; i++) {
-        sums[i] += Math.round(Math.scalb(terms[i], exponent));
+        sums[i] += Math.round(terms[i] * first * second);
       }
     }
 

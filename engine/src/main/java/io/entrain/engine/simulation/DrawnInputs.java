@@ -4,6 +4,7 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.FeedForwardFiring;
 import io.entrain.config.NoiseGenerator;
 import io.entrain.config.TimeConfig;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.engine.synapse.SpikeList;
 import io.entrain.input.FluctuatingCurrents;
@@ -14,7 +15,9 @@ import io.entrain.network.NeuronTable;
 import io.entrain.random.NoiseCounter;
 import io.entrain.random.NormalField;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the inputs of a trial from its {@link TrialDefinition}. */
@@ -32,6 +35,13 @@ public class DrawnInputs implements TrialInputs {
 
   /** Null until {@link #inputSpikes} is called. */
   private @Nullable SimulatedSpikes kept;
+
+  /** The step after the last one whose kept spikes were asked for, and the index of its first spike. */
+  private int nextStep;
+  private int nextSpike;
+
+  /** The constant part of the trial currents of each range, which the fluctuating part needs, too. */
+  private final Map<NeuronRange, double[]> constantCurrents = new ConcurrentHashMap<>();
 
   /** The inputs of a trial without learning. */
   public DrawnInputs(NetworkModel model, TrialDefinition definition) {
@@ -77,17 +87,27 @@ public class DrawnInputs implements TrialInputs {
   @Override
   public Optional<double[]> constantInput(NeuronRange range) {
     return trialCurrents().map(currents -> {
-      double[] input = currents.draw(streams.seed(), streams.kind(), definition.currentsNumber(), range);
-      Arrays.setAll(input, i -> constants.synapses().externalInput()[range.from() + i] + definition.currentsSign() * input[i]);
+      double[] input = Arrays.copyOfRange(constants.synapses().externalInput(), range.from(), range.to());
+      Vectors.addScaled(input, constantCurrents(currents, range), definition.currentsSign());
       return input;
     });
+  }
+
+  private double[] constantCurrents(TrialCurrents currents, NeuronRange range) {
+    double[] drawn = constantCurrents.get(range);
+    if (drawn == null) {
+      drawn = currents.draw(streams.seed(), streams.kind(), definition.currentsNumber(), range);
+      constantCurrents.put(range, drawn);
+    }
+    return drawn;
   }
 
   @Override
   public Optional<FluctuatingCurrents> fluctuatingInput(NeuronRange range) {
     return trialCurrents().filter(TrialCurrents::fluctuates).map(
         currents -> new FluctuatingCurrents(
-            currents, streams.seed(), streams.kind(), definition.currentsNumber(), definition.currentsSign(), range, time.dtMs()));
+            currents, streams.seed(), streams.kind(), definition.currentsNumber(), definition.currentsSign(), range, time.dtMs(),
+            constantCurrents(currents, range)));
   }
 
   /** The model of the currents that vary between trials; empty if there are none. */
@@ -169,9 +189,12 @@ public class DrawnInputs implements TrialInputs {
       draw(step, spikes);
       return;
     }
-    for (int spike = kept.firstAfter(step - 1); spike < kept.size() && kept.steps()[spike] == step; spike++) {
+    int spike = step == nextStep ? nextSpike : kept.firstAfter(step - 1);
+    for (; spike < kept.size() && kept.steps()[spike] == step; spike++) {
       spikes.add(kept.neurons()[spike]);
     }
+    nextStep = step + 1;
+    nextSpike = spike;
   }
 
   private void draw(int step, SpikeList spikes) {

@@ -9,6 +9,9 @@ import io.entrain.input.FluctuatingCurrents;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** External input of a partition: a constant, the fluctuating trial currents and, between stim_on and stim_off, the stimulus. */
@@ -21,6 +24,9 @@ final class FloatExternalInput {
   private final float[] ofModel;
   private final float[] stimulated;
   private final float[] background;
+
+  /** Whether each stored stimulus that a trial has had is zero in this range. */
+  private final Map<StimulusSource, Boolean> zeroStimuli = new WeakHashMap<>();
   private float[] constant;
   private @Nullable FluctuatingCurrents fluctuating;
 
@@ -41,11 +47,23 @@ final class FloatExternalInput {
 
   /** Takes the constant and the stimulus of a trial. */
   void begin(TrialKind kind, TrialInputs inputs) {
-    stimulus = kind == TrialKind.INITIAL ? null : inputs.stimulus(range);
+    StimulusRows rows = kind == TrialKind.INITIAL ? null : inputs.stimulus(range);
+    stimulus = rows == null || isZero(rows, inputs) ? null : rows;
     constant =
         inputs.constantInput(range).map(input -> new FloatNeuronArrays(range).of(neuron -> input[neuron - range.from()])).orElse(ofModel);
     fluctuating = inputs.fluctuatingInput(range).orElse(null);
     validUntil = 0;
+  }
+
+  /** A fitted network has a stimulus of zeros. Reading it in every trial would push the weights out of the caches. */
+  private boolean isZero(StimulusRows rows, TrialInputs inputs) {
+    StimulusSource source = rows.isStored() ? inputs.definition().map(TrialDefinition::stimulus).orElse(null) : null;
+    return source != null && zeroStimuli.computeIfAbsent(
+        source, _ -> IntStream.range(0, stimOff - stimOn - 1).allMatch(row -> isZero(rows.row(row), rows.column())));
+  }
+
+  private boolean isZero(RealArray row, int column) {
+    return IntStream.range(column, column + range.size()).allMatch(i -> row.get(i) == 0);
   }
 
   private float[] withoutStimulus(int step) {
@@ -53,13 +71,16 @@ final class FloatExternalInput {
       return constant;
     }
     if (step > validUntil) {
-      double[] currents = fluctuating.at(step);
-      for (int i = 0; i < currents.length; i++) {
-        background[BEGIN + i] = (float) (constant[BEGIN + i] + currents[i]);
-      }
+      setBackground(fluctuating.at(step));
       validUntil = fluctuating.constantUntil(step);
     }
     return background;
+  }
+
+  private void setBackground(double[] currents) {
+    for (int i = 0; i < currents.length; i++) {
+      background[BEGIN + i] = (float) (constant[BEGIN + i] + currents[i]);
+    }
   }
 
   /** The rows of a table in the precision of the state. */

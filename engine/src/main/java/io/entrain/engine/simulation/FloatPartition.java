@@ -10,6 +10,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.engine.learning.FloatPlasticDelivery;
 import io.entrain.engine.learning.FloatPlasticSynapses;
 import io.entrain.engine.learning.NoRows;
+import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.TrialObserver.RangeObserver;
 import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
@@ -19,13 +20,16 @@ import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A partition in single precision, for trials without learning. Other threads read its fields in every step, to find its spikes. A step
  * therefore writes none of them unless it is observed: they would have to be fetched from another processor each time.
  */
-class FloatPartition implements Partition, RangeView {
+class FloatPartition implements ResumablePartition, RangeView {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   private final TimeConfig time;
@@ -43,7 +47,12 @@ class FloatPartition implements Partition, RangeView {
   private final int[] counts;
   private final int[] fired;
 
+  /** The feed-forward neurons that fire in a step, if the partition is the whole network; null if there are none. */
+  private final @Nullable SpikeList feedForward;
+  private final int silentSteps;
+
   private TrialKind kind = TrialKind.INITIAL;
+  private @Nullable TrialInputs inputs;
   private RangeObserver observer = new RangeObserver() {};
 
   /** Null except in guided loops, and if neurons are held. */
@@ -74,6 +83,8 @@ class FloatPartition implements Partition, RangeView {
     latest = spikes[0];
     counts = new int[range.size()];
     fired = new int[currents.size];
+    feedForward = model.feedForward() == 0 ? null : new SpikeList(model.feedForward());
+    silentSteps = time.silentSteps();
   }
 
   @Override
@@ -92,6 +103,7 @@ class FloatPartition implements Partition, RangeView {
   @Override
   public void begin(TrialKind trialKind, TrialInputs inputs, RangeObserver trialObserver) {
     kind = trialKind;
+    this.inputs = inputs;
     observer = trialObserver;
     double[] v0 = new double[range().size()];
     inputs.initialPotentials(range(), v0);
@@ -124,8 +136,33 @@ class FloatPartition implements Partition, RangeView {
       fired(step, list);
       if (connected) {
         deliver(step, list);
+        drawFeedForward(step);
       }
     }
+  }
+
+  @Override
+  public boolean handlesFeedForward() {
+    return true;
+  }
+
+  private void drawFeedForward(int step) {
+    if (feedForward != null && inputs != null && kind != TrialKind.INITIAL && step > silentSteps) {
+      feedForward.clear();
+      inputs.feedForwardSpikes(step, feedForward);
+      deliverFeedForward(step, feedForward);
+    }
+  }
+
+  @Override
+  public final Optional<List<RealArray>> state() {
+    return cells.state()
+        .map(ofCells -> Stream.concat(ofCells.stream(), currents.state().stream()).<RealArray>map(RealArray.Float32::new).toList());
+  }
+
+  @Override
+  public final void resumed() {
+    currents.balanced = staticSynapses != null;
   }
 
   @Override
@@ -198,7 +235,9 @@ class FloatPartition implements Partition, RangeView {
 
   @Override
   public final void deliverFeedForward(int step, SpikeList list) {
-    plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
+    if (list.size() > 0) {
+      plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
+    }
   }
 
   @Override

@@ -92,6 +92,12 @@ final class FloatTrainablePartition extends FloatPartition implements TrainableP
     super.advance(first, last, connected);
   }
 
+  /** Their traces are updated outside of the partitions. */
+  @Override
+  public boolean handlesFeedForward() {
+    return false;
+  }
+
   @Override
   void fired(int step, SpikeList list) {
     for (int i = 0; training && i < list.size(); i++) {

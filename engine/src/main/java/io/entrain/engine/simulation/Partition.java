@@ -22,7 +22,7 @@ public interface Partition {
     return all.size() == 1;
   }
 
-  /** Whether connected partitions also draw and deliver the spikes of the feed-forward neurons, and update their traces. */
+  /** Whether connected partitions also draw and deliver the spikes of the feed-forward neurons, and update their traces if they learn. */
   default boolean handlesFeedForward() {
     return false;
   }

@@ -78,6 +78,7 @@ public final class PartitionedTrials implements TrialSimulator {
     private final List<ProbedTrial> trials;
     private final ObjIntConsumer<SimulatedTrial> records;
     private final TrialReducer reducer = new TrialReducer(model.neurons());
+    private final SharedLeadIns leadIns = new SharedLeadIns(model.time());
     private final Queue<LocalNetworkPart> idle;
     private final Semaphore idleCount;
     private final AtomicInteger next = new AtomicInteger();
@@ -112,7 +113,11 @@ public final class PartitionedTrials implements TrialSimulator {
       LocalNetworkPart network = idle.remove();
       long start = System.nanoTime();
       try {
-        network.run(TrialKind.TEST, inputs, range -> new RangeRecorder(model, trial.probes(), range, parts::add));
+        if (network.partitions().size() == 1 && network.partitions().getFirst() instanceof ResumablePartition whole) {
+          leadIns.simulate(whole, trial, inputs, new RangeRecorder(model, trial.probes(), whole.range(), parts::add));
+        } else {
+          network.run(TrialKind.TEST, inputs, range -> new RangeRecorder(model, trial.probes(), range, parts::add));
+        }
       } finally {
         idle.add(network);
         idleCount.release();

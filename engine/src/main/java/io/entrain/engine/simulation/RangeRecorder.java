@@ -67,6 +67,16 @@ public final class RangeRecorder implements TrialObserver.RangeObserver {
     }
   }
 
+  /** The spikes so far. */
+  SimulatedSpikes spikes() {
+    return spikes.build();
+  }
+
+  /** Takes the spikes of the first steps, which are not simulated. */
+  void addEarlier(SimulatedSpikes earlier) {
+    spikes.addAll(earlier);
+  }
+
   private void sample(int time, RangeView view) {
     for (int quantity = 0; quantity < samples.size(); quantity++) {
       switch (sampling.quantities().get(quantity)) {

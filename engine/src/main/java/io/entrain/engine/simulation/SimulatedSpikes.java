@@ -2,7 +2,6 @@ package io.entrain.engine.simulation;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /**
  * Spikes of one trial, in order of step and then of neuron. The arrays are not copied.
@@ -56,15 +55,17 @@ public record SimulatedSpikes(int[] steps, int[] neurons) {
     return Arrays.stream(chosen).mapToObj(neuron -> ofNeuron[neuron]).toArray(int[][]::new);
   }
 
-  /** The spikes of the neurons that a predicate accepts. */
-  public SimulatedSpikes ofNeurons(IntPredicate kept) {
-    Builder selected = new Builder();
+  /** The spikes of the neurons for which the array says so. */
+  public SimulatedSpikes ofNeurons(boolean[] kept) {
+    int[] keptSteps = new int[size()];
+    int[] keptNeurons = new int[size()];
+    int count = 0;
     for (int spike = 0; spike < size(); spike++) {
-      if (kept.test(neurons[spike])) {
-        selected.add(steps[spike], neurons[spike]);
-      }
+      keptSteps[count] = steps[spike];
+      keptNeurons[count] = neurons[spike];
+      count += kept[neurons[spike]] ? 1 : 0;
     }
-    return selected.build();
+    return count == size() ? this : new SimulatedSpikes(Arrays.copyOf(keptSteps, count), Arrays.copyOf(keptNeurons, count));
   }
 
   /** Joins the spikes of ranges of neurons, which must be in ascending order. */
@@ -94,11 +95,22 @@ public record SimulatedSpikes(int[] steps, int[] neurons) {
 
     public void add(int step, int neuron) {
       if (size == steps.length) {
-        steps = Arrays.copyOf(steps, Math.addExact(size, size));
-        neurons = Arrays.copyOf(neurons, steps.length);
+        grow(size);
       }
       steps[size] = step;
       neurons[size++] = neuron;
+    }
+
+    void addAll(SimulatedSpikes later) {
+      grow(2 * later.size());
+      System.arraycopy(later.steps, 0, steps, size, later.size());
+      System.arraycopy(later.neurons, 0, neurons, size, later.size());
+      size += later.size();
+    }
+
+    private void grow(int more) {
+      steps = Arrays.copyOf(steps, Math.addExact(steps.length, more));
+      neurons = Arrays.copyOf(neurons, steps.length);
     }
 
     public SimulatedSpikes build() {

@@ -14,8 +14,23 @@ import java.util.stream.IntStream;
 
 /** Reduces what the partitions have recorded in the trials of one run to their records, and to the sums of each condition. Thread-safe. */
 public final class TrialReducer {
+  /** The number of neurons that all prepared correlations may have together. */
+  private static final int PREPARED_NEURONS = 1 << 19;
+
   private final int neurons;
   private final Map<Integer, ConditionSums.Builder> sums = new ConcurrentHashMap<>();
+
+  /** Prepared correlations. Not all are kept, since each setting of a scan may have its own periods. */
+  private final Map<Period, TargetCorrelation> prepared = new ConcurrentHashMap<>();
+
+  /** The rows are compared by identity, so that trials with the same probes have the same periods. */
+  private record Period(int condition, int[] rows) {
+    <T> T[] of(T[] allRows) {
+      T[] own = Arrays.copyOf(allRows, rows.length);
+      Arrays.setAll(own, i -> allRows[rows[i]]);
+      return own;
+    }
+  }
 
   /** {@code neurons}: the size of the network. */
   public TrialReducer(int neurons) {
@@ -36,7 +51,7 @@ public final class TrialReducer {
       sums.computeIfAbsent(trial.condition(), _ -> new ConditionSums.Builder(trial.comparedTargets())).add(averages);
     }
     double[][] correlations = new double[probes.periods().length][];
-    Arrays.setAll(correlations, period -> correlations(averages, trial.comparedTargets(), probes.periods()[period]));
+    Arrays.setAll(correlations, period -> correlations(averages, new Period(trial.condition(), probes.periods()[period]), trial));
     return new SimulatedTrial(
         SimulatedSpikes.join(parts.stream().map(RangeRecord::spikes).toList()),
         probes.inputSpikes() ? inputs.inputSpikes() : SimulatedSpikes.NONE, selected(averages, probes.averaged()), correlations,
@@ -71,10 +86,14 @@ public final class TrialReducer {
     return selected;
   }
 
-  private static double[] correlations(double[][] averages, NeuronTable targets, int[] rows) {
-    RealArray[] wanted = IntStream.of(rows).mapToObj(row -> targets.rows()[row]).toArray(RealArray[]::new);
-    return new TargetCorrelation(new NeuronTable(targets.neurons(), wanted))
-        .with(IntStream.of(rows).mapToObj(row -> averages[row]).toArray(double[][]::new));
+  private double[] correlations(double[][] averages, Period period, ProbedTrial trial) {
+    if ((long) prepared.size() * neurons > PREPARED_NEURONS) {
+      prepared.clear();
+    }
+    NeuronTable targets = trial.comparedTargets();
+    TargetCorrelation correlation =
+        prepared.computeIfAbsent(period, _ -> new TargetCorrelation(new NeuronTable(targets.neurons(), period.of(targets.rows()))));
+    return correlation.with(period.of(averages));
   }
 
   private static List<RealArray> joinedSamples(List<RangeRecord> parts, Probes.Sampling sampling) {

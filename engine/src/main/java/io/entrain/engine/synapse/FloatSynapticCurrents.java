@@ -3,6 +3,8 @@ package io.entrain.engine.synapse;
 
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Synaptic currents of a range of neurons and the charge that will arrive, as a structure of arrays in the layout of {@link
@@ -115,13 +117,11 @@ public final class FloatSynapticCurrents {
   /** Resets the state to that before step 1: no currents and no charge. */
   public void begin() {
     balanced = false;
-    for (float[] current : new float[][] {ue, ui, up, noise}) {
-      Arrays.fill(current, 0);
-    }
-    for (float[][] charge : new float[][][] {inE, inI, inP}) {
-      for (float[] slot : charge) {
-        Arrays.fill(slot, 0);
-      }
-    }
+    state().forEach(values -> Arrays.fill(values, 0));
+  }
+
+  /** The arrays of all currents and charges. */
+  public List<float[]> state() {
+    return Stream.of(new float[][] {ue, ui, up, noise}, inE, inI, inP).flatMap(Arrays::stream).toList();
   }
 }

@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /**
  * The plastic current of some neurons, split by the area of the presynaptic neurons and averaged over the test trials of one task. It is
@@ -39,6 +37,9 @@ public final class SourceCurrents {
   private final int[] chosen;
   /** Synapses of presynaptic neuron j onto the chosen neurons: {@code begin[j]} to {@code begin[j + 1] - 1}. */
   private final int[] begin;
+  /** Whether each neuron has any such synapse. */
+  private final boolean[] presynaptic;
+
   /** Column of each synapse: {@code area * chosen.length + index of the chosen neuron}. */
   private final int[] column;
   /** Increase of the current by a spike. */
@@ -49,7 +50,7 @@ public final class SourceCurrents {
   private final Map<Integer, double[]> decays = new ConcurrentHashMap<>();
 
   /** The completed trials of each batch that is not yet in the sums. */
-  private final Map<Integer, List<List<Spikes>>> batches = new HashMap<>();
+  private final Map<Integer, List<List<SimulatedSpikes>>> batches = new HashMap<>();
 
   private int trials;
 
@@ -73,6 +74,10 @@ public final class SourceCurrents {
       }
     }
     Vectors.accumulate(begin);
+    presynaptic = new boolean[areaOf.length];
+    for (int neuron = 0; neuron < presynaptic.length; neuron++) {
+      presynaptic[neuron] = begin[neuron] < begin[neuron + 1];
+    }
     column = new int[begin[areaOf.length]];
     charge = new double[column.length];
     int[] next = begin.clone();
@@ -91,39 +96,45 @@ public final class SourceCurrents {
 
   /** Adds a trial whose probes have kept the input spikes. {@code index}: from 0, within its task. */
   public void add(int index, SimulatedTrial trial) {
-    IntPredicate presynaptic = neuron -> begin[neuron] < begin[neuron + 1];
-    List<Spikes> lists = Stream.of(trial.spikes(), trial.inputSpikes()).map(spikes -> new Spikes(spikes.ofNeurons(presynaptic))).toList();
+    List<SimulatedSpikes> lists = List.of(trial.spikes().ofNeurons(presynaptic), trial.inputSpikes().ofNeurons(presynaptic));
     takeIfComplete(index / BATCH_TRIALS, lists).ifPresent(this::add);
   }
 
-  /** Spikes that are read step by step. */
-  private static final class Spikes {
-    private final SimulatedSpikes spikes;
-    private int next;
-
-    Spikes(SimulatedSpikes spikes) {
-      this.spikes = spikes;
+  /** The spikes of a batch: those of step s have the indices from {@code begin[s]} to {@code begin[s + 1] - 1}. */
+  private record SpikesByStep(int[] begin, int[] neurons) {
+    static SpikesByStep of(List<SimulatedSpikes> lists, int steps) {
+      int[] begin = new int[steps + 2];
+      lists.forEach(list -> count(list.steps(), begin));
+      Vectors.accumulate(begin);
+      int[] next = begin.clone();
+      int[] neurons = new int[begin[steps + 1]];
+      lists.forEach(list -> place(list, next, neurons));
+      return new SpikesByStep(begin, neurons);
     }
 
-    /** Counts the spikes of a step, and marks their neurons. The steps must come in ascending order. */
-    void count(int step, int[] counts, BitSet fired) {
-      for (; next < spikes.size() && spikes.steps()[next] == step; next++) {
-        counts[spikes.neurons()[next]]++;
-        fired.set(spikes.neurons()[next]);
+    private static void count(int[] steps, int[] counts) {
+      for (int step : steps) {
+        counts[step + 1]++;
+      }
+    }
+
+    private static void place(SimulatedSpikes list, int[] next, int[] neurons) {
+      for (int spike = 0; spike < list.size(); spike++) {
+        neurons[next[list.steps()[spike]]++] = list.neurons()[spike];
       }
     }
   }
 
   /** Adds a trial to the batch with this number, and returns the batch if this was its last one. */
-  private synchronized Optional<List<List<Spikes>>> takeIfComplete(int number, List<Spikes> trial) {
+  private synchronized Optional<List<List<SimulatedSpikes>>> takeIfComplete(int number, List<SimulatedSpikes> trial) {
     trials++;
-    List<List<Spikes>> batch = batches.computeIfAbsent(number, _ -> new ArrayList<>());
+    List<List<SimulatedSpikes>> batch = batches.computeIfAbsent(number, _ -> new ArrayList<>());
     batch.add(trial);
     return batch.size() < BATCH_TRIALS ? Optional.empty() : Optional.ofNullable(batches.remove(number));
   }
 
-  private void add(List<List<Spikes>> batch) {
-    List<Spikes> lists = batch.stream().flatMap(List::stream).toList();
+  private void add(List<List<SimulatedSpikes>> batch) {
+    SpikesByStep spikes = SpikesByStep.of(batch.stream().flatMap(List::stream).toList(), model.time().steps());
     int[] counts = new int[begin.length];
     SynapseConstants constants = model.constants().synapses();
     double[] current = new double[areas.size() * chosen.length];
@@ -138,7 +149,7 @@ public final class SourceCurrents {
           current[i] *= decay[i];
         }
         for (; next + constants.delaySteps() <= step; next++) {
-          addCharges(lists, next, counts, decays.computeIfAbsent(step - next - constants.delaySteps(), this::decays), current);
+          addCharges(spikes, next, counts, decays.computeIfAbsent(step - next - constants.delaySteps(), this::decays), current);
         }
         average.add(step, current);
         last = step;
@@ -149,10 +160,11 @@ public final class SourceCurrents {
   }
 
   /** Adds what is left of the spikes of one step to the current. {@code counts}: working memory that is zero before and after. */
-  private void addCharges(List<Spikes> lists, int step, int[] counts, double[] decay, double[] current) {
-    BitSet fired = new BitSet();
-    for (Spikes list : lists) {
-      list.count(step, counts, fired);
+  private void addCharges(SpikesByStep all, int step, int[] counts, double[] decay, double[] current) {
+    BitSet fired = new BitSet(counts.length);
+    for (int spike = all.begin[step]; spike < all.begin[step + 1]; spike++) {
+      counts[all.neurons[spike]]++;
+      fired.set(all.neurons[spike]);
     }
     for (int neuron = fired.nextSetBit(0); neuron >= 0; neuron = fired.nextSetBit(neuron + 1)) {
       double spikes = counts[neuron];

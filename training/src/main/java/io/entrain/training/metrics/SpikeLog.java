@@ -57,7 +57,7 @@ public final class SpikeLog implements AutoCloseable {
 
   /** Adds the spikes of a trial, which is counted from 0. */
   public void add(int trial, SimulatedSpikes spikes) {
-    SimulatedSpikes kept = spikes.ofNeurons(neuron -> chosen[neuron]);
+    SimulatedSpikes kept = spikes.ofNeurons(chosen);
     for (int first = 0; first < kept.size(); first += CHUNK) {
       int length = Math.min(CHUNK, kept.size() - first);
       ByteBuffer bytes = ByteBuffer.allocate(2 * length * Integer.BYTES);
