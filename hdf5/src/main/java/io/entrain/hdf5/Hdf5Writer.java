@@ -55,7 +55,7 @@ public final class Hdf5Writer {
     attribute("/", FileHeader.PARAMETERS_DIGEST, header.parametersDigest());
   }
 
-  /** Compresses the large datasets of the file whose first part shrinks to half its size. The others stay contiguous. */
+  /** Compresses the large datasets of the file whose first part besides zeros shrinks to half its size. The others stay contiguous. */
   public Hdf5Writer compressed() {
     compressed = true;
     return this;

@@ -152,16 +152,33 @@ final class StreamedDataset extends WritableDatasetImpl {
     layout = writer.messages();
   }
 
-  /** The first chunk is the sample that decides whether the array is compressed. If not, the header becomes shorter, and leaves a gap. */
+  /**
+   * The first chunk that is not all zeros is the sample that decides whether the array is compressed. If not, the header becomes shorter,
+   * and leaves a gap.
+   */
   private void writeDense(FileChannel channel, BlockBytes source, int[] chunk, ChunkWriter writer) throws IOException {
+    byte[] zeros = new byte[writer.chunkBytes()];
     long[] start = new long[shape.length];
+    long zeroBytes = 0;
     byte[] first = nextChunk(source, start, chunk, writer);
+    while (Arrays.equals(first, zeros) && zeroBytes + bytesInside(start, chunk) < bytes()) {
+      zeroBytes += bytesInside(start, chunk);
+      advance(start, chunk);
+      first = nextChunk(source, start, chunk, writer);
+    }
     byte[] sample = writer.compress(first);
     if (sample.length > first.length / MIN_COMPRESSION_RATIO) {
       setContiguous(channel.position());
-      AtomicFile.writeFully(channel, ByteBuffer.wrap(first));
-      copy(source, bytes() - first.length, channel);
+      for (long left = zeroBytes; left > 0; left -= zeros.length) {
+        AtomicFile.writeFully(channel, ByteBuffer.wrap(zeros, 0, (int) Math.min(zeros.length, left)));
+      }
+      AtomicFile.writeFully(channel, ByteBuffer.wrap(first, 0, bytesInside(start, chunk)));
+      copy(source, bytes() - zeroBytes - bytesInside(start, chunk), channel);
       return;
+    }
+    byte[] compressedZeros = zeroBytes == 0 ? zeros : writer.compress(zeros);
+    for (long[] before = new long[shape.length]; !Arrays.equals(before, start); advance(before, chunk)) {
+      writer.append(channel, before, compressedZeros);
     }
     writer.append(channel, start, sample);
     while (advance(start, chunk)) {
@@ -174,13 +191,18 @@ final class StreamedDataset extends WritableDatasetImpl {
 
   /** The elements of a chunk are consecutive, so those beyond the edge of the dataset are its last ones. They stay 0. */
   private byte[] nextChunk(BlockBytes source, long[] start, int[] chunk, ChunkWriter writer) {
+    byte[] elements = new byte[writer.chunkBytes()];
+    source.copyTo(ByteBuffer.wrap(elements, 0, bytesInside(start, chunk)));
+    return elements;
+  }
+
+  /** The bytes of a chunk that lie within the dataset. */
+  private int bytesInside(long[] start, int[] chunk) {
     int inside = type.getSize();
     for (int axis = 0; axis < shape.length; axis++) {
       inside *= (int) Math.min(chunk[axis], shape[axis] - start[axis]);
     }
-    byte[] elements = new byte[writer.chunkBytes()];
-    source.copyTo(ByteBuffer.wrap(elements, 0, inside));
-    return elements;
+    return inside;
   }
 
   /** Moves to the first element of the next chunk. Returns whether there is one. */

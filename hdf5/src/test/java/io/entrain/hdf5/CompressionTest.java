@@ -80,6 +80,20 @@ class CompressionTest {
     assertThat(filters(written(writer().doubles("zeros", new double[50_000])), "zeros")).isEmpty();
   }
 
+  /** A stimulus begins with a row of zeros, which is longer than a chunk in a large network. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldDecideOnCompressionByTheValuesAfterLeadingZeros(boolean noise) {
+    int columns = 70_001;
+    double[] values = noise ? new Random(1).doubles(4 * columns).toArray() : new Random(1).ints(4 * columns, 0, 3).asDoubleStream().toArray();
+    Arrays.fill(values, 0, columns, 0);
+    Path file = written(writer().compressed().doubles("a", values, 4, columns));
+    assertThat(filters(file, "a").isEmpty()).isEqualTo(noise);
+    try (HdfFile other = new HdfFile(file)) {
+      assertThat(other.getDatasetByPath("a").getDataFlat()).isEqualTo(values);
+    }
+  }
+
   @Test
   void shouldReadZerosForChunksThatAreLeftOut() {
     int rows = 10;
