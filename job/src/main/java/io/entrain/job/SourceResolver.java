@@ -26,6 +26,7 @@ import io.entrain.request.InitSources;
 import io.entrain.request.OptionGroup;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.training.experiment.NeuronChoice;
+import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.initialisation.InitOptions;
 import io.entrain.training.initialisation.WiringOptions;
 import java.io.File;
@@ -57,7 +58,7 @@ public final class SourceResolver {
     }
     InitOptions options = new InitOptions(
         Objects.requireNonNullElse(sources.tasks, resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
-        (long) Objects.requireNonNullElse(sources.stimulusLimit, InitSources.DEFAULT_STIMULUS_LIMIT_GB) << 30,
+        sources.stimulusLimit == null ? StimulusFile.LARGEST_STORED : (long) sources.stimulusLimit << 30,
         new NeuronChoice(Optional.ofNullable(sources.trainOnly), Optional.ofNullable(sources.holdOutNeurons), sources.embed),
         new WiringOptions(
             SynapseSource.of("wiring", sources.wiring, sources.wiringColumns, sources.wiringAxes).map(EdgeFile::read),

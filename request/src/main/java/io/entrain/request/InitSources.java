@@ -23,8 +23,6 @@ import picocli.CommandLine.Option;
 /** Where the targets, the inputs and the wiring of a network come from, besides its parameters. Its provenance stores them. */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public final class InitSources extends OptionGroup {
-  public static final int DEFAULT_STIMULUS_LIMIT_GB = 1;
-
   static final String DATASET_HELP = "Dataset in the target files (default: the only one).";
   static final String TIME_AXIS_HELP = "Time axis of the datasets: first or last (default: found from the sizes).";
   static final String ROWS_HELP = "Use only rows A to B of the files, counted from 0, B included.";
@@ -125,8 +123,8 @@ public final class InitSources extends OptionGroup {
       paramLabel = "GB",
       converter = OptionConverters.NotNegative.class,
       description = {
-        "Largest stimulus that is stored, in GB (default: " + DEFAULT_STIMULUS_LIMIT_GB + "). A larger one is "
-            + "generated again in each trial, with the same values, if its plugin is the default one."
+        "Largest stimulus that is stored, in whole GB (default: 100 MB). If its plugin is the default one, a larger one is generated "
+            + "again with the same values: when the network is read, or in each trial if it exceeds 1 GB or the limit is 0."
       })
   public @Nullable Integer stimulusLimit;
 

@@ -12,6 +12,7 @@ import io.entrain.engine.learning.FloatRowCovariance;
 import io.entrain.engine.simulation.NetworkMemory;
 import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.training.experiment.ExperimentGenerator;
+import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.experiment.TaskStimulus;
 
 /**
@@ -38,8 +39,9 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     long stationary = 2L * neurons * config.dynamics().synapses().k();
     long stimulus = product(real * neurons, (long) tasks * time.stimulusRows());
     long targets = product(real * neurons, (long) tasks * time.targetRows());
-    boolean drawn =
-        stimulus > ExperimentGenerator.LARGEST_STIMULUS && config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
+    boolean drawable = config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
+    boolean drawn = drawable && stimulus > ExperimentGenerator.LARGEST_STIMULUS;
+    long stimulusFile = drawable && stimulus > StimulusFile.LARGEST_STORED ? 0 : stimulus;
     boolean stored = config.numerics().covariance() instanceof CovarianceConfig.Stored;
     long numbers = Math.round(product(neurons, network.covarianceLength()) * (stored ? unshared : 1));
     boolean byRows = config.numerics().byRows();
@@ -61,7 +63,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     // Files also contain the weights as the network uses them, within their bounds.
     long checkpoint = numbers * config.numerics().covariancePrecision().bytes() + weights + 2 * multipliers;
     int count = stored ? network.inputLists() : 0;
-    return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + (drawn ? 0 : stimulus), checkpoint));
+    return new DataSizes(neurons, plasticInputs, count, memory, new Disk(synapseFiles + targets + stimulusFile, checkpoint));
   }
 
   /** What a neuron needs for the state of its equations, its peaks, and for their parameters, which the model also keeps as doubles. */

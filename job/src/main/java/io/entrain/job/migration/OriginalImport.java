@@ -27,6 +27,7 @@ import io.entrain.training.checkpoint.TaskCorrelations;
 import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.SharedInputs;
+import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.experiment.TaskStimulus;
 import io.entrain.training.initialisation.InitialPass;
 import io.entrain.training.initialisation.SharedInitialisation;
@@ -207,7 +208,7 @@ public final class OriginalImport {
         files.writeStatic(staticSynapses);
       }
       files.writePlastic(plasticSynapses, SharedInputs.of(config, plasticSynapses));
-      files.writeStimulus(stimulus);
+      StimulusFile.write(files, stimulus);
       files.writeTargets(targets);
       if (!rates.isEmpty()) {
         files.writeFeedForwardRates(rates);

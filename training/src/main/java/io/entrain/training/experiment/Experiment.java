@@ -97,7 +97,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
 
     List<NeuronTable> targets = files.readRows(ExperimentFiles.TARGETS, "utarg", config.time().targetRows(), range);
     List<TaskStimulus> stimulus = simulated
-        ? readStimulus(config, files, plugins, range)
+        ? StimulusFile.read(files, config, plugins, range)
         : Collections.nCopies(targets.size(), new TaskStimulus.Stored(NeuronTable.empty(range)));
     List<SparseRates> rates = files.readFeedForwardRates();
     requireSameTasks(files, ExperimentFiles.STIMULUS, stimulus, targets);
@@ -109,17 +109,6 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     SignalTrials.read(files, targets.size(), range).forEach(trials -> tasks.set(trials.task(), tasks.get(trials.task()).with(trials)));
     Experiment experiment = of(config, ConstantsFactory.of(config, plugins), staticSynapses, plasticSynapses, penalty, tasks);
     return TrialCurrentsFile.read(files).map(currents -> experiment.withTasks(task -> task.with(currents))).orElse(experiment);
-  }
-
-  /** The stimulus from its file, or from the generator if it is too large for a file. */
-  private static List<TaskStimulus> readStimulus(ExperimentConfig config, ExperimentFiles files, PluginLoader plugins, NeuronRange range) {
-    int drawnTasks = files.drawnStimulus();
-    if (drawnTasks > 0) {
-      return new ExperimentGenerator(config, range, plugins, ProgressListener.NONE).stimulus(drawnTasks, 0);
-    }
-    List<NeuronTable> tables = files.readRows(ExperimentFiles.STIMULUS, "X_stim", config.time().stimulusRows(), range);
-    TargetRowsCheck.requireNumbers("stimulus", tables, _ -> true, files.path(ExperimentFiles.STIMULUS).toString());
-    return List.copyOf(tables.stream().map(TaskStimulus.Stored::new).toList());
   }
 
   /** Checks the values, because users may have edited the files. */

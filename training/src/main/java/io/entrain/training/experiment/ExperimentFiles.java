@@ -80,13 +80,11 @@ public final class ExperimentFiles {
   static final String GROUP = "wpIndexIn/group";
 
   private static final String COVARIANCES = "covariances";
-  private static final String DRAWN_TASKS = "drawn_tasks";
+  static final String DRAWN_TASKS = "drawn_tasks";
 
   /** Dataset with the numbers of the excitatory neurons, from 0. Absent if they are the first ones. */
   private static final String EXCITATORY = "excitatory";
 
-  /** Note for users if the stimulus is not stored. */
-  public static final String DRAWN_STIMULUS = "the stimulus is not stored, because it is large; it is generated again in each trial";
 
   private final Path directory;
   private final ExperimentConfig config;
@@ -176,13 +174,7 @@ public final class ExperimentFiles {
   public List<String> notes() {
     List<String> notes = new ArrayList<>();
     covariances().ifPresent(notes::add);
-    if (Files.exists(path(STIMULUS))) {
-      try (Hdf5File file = Hdf5File.open(path(STIMULUS))) {
-        if (file.header().parametersDigest().equals(config.digest()) && drawnTasks(file) > 0) {
-          notes.add(DRAWN_STIMULUS);
-        }
-      }
-    }
+    StimulusFile.note(this).ifPresent(notes::add);
     return notes;
   }
 
@@ -355,28 +347,6 @@ public final class ExperimentFiles {
     writer.write(path(name));
   }
 
-  /** Writes the stimulus. If it is not stored, the file only says so. */
-  public void writeStimulus(List<TaskStimulus> stimulus) {
-    List<NeuronTable> tables = new ArrayList<>();
-    for (TaskStimulus task : stimulus) {
-      switch (task) {
-        case TaskStimulus.Stored(NeuronTable table) -> tables.add(table);
-        case TaskStimulus.Drawn _ -> {
-          new Hdf5Writer(header).attribute("/", DRAWN_TASKS, stimulus.size()).write(path(STIMULUS));
-          return;
-        }
-      }
-    }
-    writeTables(STIMULUS, "X_stim", tables, "", _ -> {});
-  }
-
-  /** Number of tasks if the stimulus is not stored but drawn in each trial; 0 if the file contains it. */
-  int drawnStimulus() {
-    try (Hdf5File file = open(path(STIMULUS), config.digest())) {
-      return drawnTasks(file);
-    }
-  }
-
   /**
    * Reads the tables that {@link #writeTables} wrote, but only the columns of a range of neurons.
    *
@@ -462,7 +432,7 @@ public final class ExperimentFiles {
     }
   }
 
-  private static int drawnTasks(Hdf5File file) {
+  static int drawnTasks(Hdf5File file) {
     long tasks = file.hasAttribute("/", DRAWN_TASKS) ? file.integer("/", DRAWN_TASKS) : 0;
     if (tasks < 0 || tasks > Integer.MAX_VALUE) {
       throw new DataFileException(

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * So a neuron gets the same values for any range and in any process.
  */
 public final class ExperimentGenerator {
-  /** Default size in bytes above which the stimulus is not stored. */
+  /** Size in bytes above which a stimulus that can be drawn again is not kept in memory. */
   public static final long LARGEST_STIMULUS = 1L << 30;
 
   private final ExperimentConfig config;
@@ -166,23 +166,33 @@ public final class ExperimentGenerator {
   /**
    * Generates the stimulus of each task.
    *
-   * @param largest number of bytes above which the stimulus is not stored but drawn again in each trial, if its generator can do this
+   * @param largest number of bytes above which the stimulus is not kept in memory but drawn in each trial, if its generator can do this
    * @throws ConfigException if a value is not a finite number
    */
   public List<TaskStimulus> stimulus(int tasks, long largest) {
     Stimulus stimulus = plugins.load(Stimulus.class, config.generators().stimulus(), config, config.generators().stimulus());
     int steps = config.time().stimulusRows();
-    long bytes = (long) tasks * steps * range.size() * precision.bytes();
-    if (stimulus instanceof GradualStimulus gradual && bytes > largest) {
-      return IntStream.range(0, tasks)
-          .<TaskStimulus>mapToObj(task -> new TaskStimulus.Drawn(gradual, task, range, steps, precision))
-          .toList();
+    if (stimulus instanceof GradualStimulus gradual) {
+      List<TaskStimulus.Drawn> drawn =
+          IntStream.range(0, tasks).mapToObj(task -> new TaskStimulus.Drawn(gradual, task, range, steps, precision)).toList();
+      return List.copyOf(tasks * drawn.getFirst().bytes() > largest ? drawn : inMemory(drawn));
     }
     TableWriter.Generator checked = (task, neuron, rows) -> {
       stimulus.draw(task, neuron, rows);
       requireNumbers(task, neuron, rows);
     };
     return tables("stimulus", checked, tasks, steps).stream().<TaskStimulus>map(TaskStimulus.Stored::new).toList();
+  }
+
+  private List<TaskStimulus.Stored> inMemory(List<TaskStimulus.Drawn> drawn) {
+    List<NeuronTable> tables = new ArrayList<>();
+    for (TaskStimulus.Drawn task : drawn) {
+      progress.advanced("stimulus", tables.size(), drawn.size());
+      tables.add(task.table());
+    }
+    progress.advanced("stimulus", tables.size(), drawn.size());
+    TargetRowsCheck.requireNumbers("stimulus", tables, _ -> true, config.generators().stimulus().plugin());
+    return tables.stream().map(TaskStimulus.Stored::new).toList();
   }
 
   /**

@@ -125,7 +125,7 @@ public final class Rewiring {
     ExperimentCopy.write(original.path(), changed, target, _ -> {}, files -> {
       Optional.ofNullable(changed.model().staticSynapses()).ifPresent(files::writeStatic);
       if (original.files().drawnTasks() > 0) { // a cluster stores no synapses, which it draws again
-        files.writeStimulus(changed.tasks().stream().map(TaskTables::stimulus).toList());
+        StimulusFile.write(files, changed.tasks().stream().map(TaskTables::stimulus).toList());
         if (changed.config().population().feedForward() > 0) {
           files.writeFeedForwardRates(changed.tasks().stream().map(TaskTables::feedForwardRates).distinct().toList());
         }

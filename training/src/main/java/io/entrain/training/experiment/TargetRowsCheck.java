@@ -2,6 +2,7 @@ package io.entrain.training.experiment;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
 import java.util.List;
@@ -30,14 +31,15 @@ public final class TargetRowsCheck {
   static void requireNumbers(String what, List<NeuronTable> tables, IntPredicate needed, String origin) {
     for (int task = 0; task < tables.size(); task++) {
       NeuronTable table = tables.get(task);
-      for (int row = 0; row < table.rows().length; row++) {
+      int condition = task + 1;
+      Parallel.forEach(table.rows().length, row -> {
         int neuron = notFinite(table.rows()[row], table.neurons(), needed);
         if (neuron >= 0) {
           throw new ConfigException(
               "%s: the %s of neuron %d in condition %d is %s in row %d: must be a finite number"
-                  .formatted(origin, what, neuron + 1, task + 1, table.get(row, neuron), row + 1));
+                  .formatted(origin, what, neuron + 1, condition, table.get(row, neuron), row + 1));
         }
-      }
+      });
     }
   }
 

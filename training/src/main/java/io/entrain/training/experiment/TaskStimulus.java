@@ -34,14 +34,14 @@ public sealed interface TaskStimulus extends StimulusSource {
   }
 
   /**
-   * A stimulus that is drawn again in each trial, because it is too large to be stored.
+   * A stimulus that is drawn again in each trial, because it is too large to be kept in memory.
    *
    * @param neurons neurons that the process simulates
    * @param count number of rows
    */
   record Drawn(GradualStimulus generator, int task, NeuronRange neurons, int count, Precision precision) implements TaskStimulus {
-    /** Number of neurons whose digest is computed by one thread at a time. */
-    private static final int DIGEST_NEURONS = 4096;
+    /** Number of neurons that one thread draws at a time. */
+    private static final int BLOCK_NEURONS = 1024;
 
     @Override
     public StimulusRows rows(NeuronRange range) {
@@ -50,7 +50,7 @@ public sealed interface TaskStimulus extends StimulusSource {
 
     @Override
     public long digest(long firstRow) {
-      List<NeuronRange> ranges = neurons.split(Math.ceilDiv(neurons.size(), DIGEST_NEURONS));
+      List<NeuronRange> ranges = blocks();
       return Parallel.sum(ranges.size(), part -> {
         NeuronRange range = ranges.get(part);
         StimulusRows rows = rows(range);
@@ -60,6 +60,28 @@ public sealed interface TaskStimulus extends StimulusSource {
         }
         return sum;
       });
+    }
+
+    /** Size of all values. */
+    long bytes() {
+      return (long) count * neurons.size() * precision.bytes();
+    }
+
+    /** Draws all values, with several threads. */
+    NeuronTable table() {
+      RealArray[] table = Parallel.map(count, _ -> RealArray.allocate(precision, neurons.size())).toArray(RealArray[]::new);
+      List<NeuronRange> ranges = blocks();
+      Parallel.forEach(ranges.size(), part -> {
+        StimulusRows rows = rows(ranges.get(part));
+        for (int row = 0; row < count; row++) {
+          table[row].copyFrom(rows.row(row), ranges.get(part).from() - neurons.from());
+        }
+      });
+      return new NeuronTable(neurons, table);
+    }
+
+    private List<NeuronRange> blocks() {
+      return neurons.split(Math.ceilDiv(neurons.size(), BLOCK_NEURONS));
     }
   }
 

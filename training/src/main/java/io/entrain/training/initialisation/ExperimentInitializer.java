@@ -30,6 +30,7 @@ import io.entrain.training.experiment.FeedForwardPlan;
 import io.entrain.training.experiment.HiddenNeurons;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.SharedInputs;
+import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.experiment.TargetPlan;
 import io.entrain.training.experiment.TargetRowsCheck;
 import io.entrain.training.experiment.TaskStimulus;
@@ -141,13 +142,9 @@ public final class ExperimentInitializer {
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
     shared.map(SharedInputs::covariances).filter(text -> !text.isEmpty()).ifPresent(notes::add);
     options.wiring().couplings().map(InitialCouplings::penalty).ifPresent(files::writeChangePenalty);
-    List<TaskStimulus> stimulus = options.stimulus() == null
-        ? generator.stimulus(plan.tasks(), options.largestStimulus())
-        : generator.stimulus(options.stimulus(), plan.tasks(), plan.tasks() - stimulations.size());
-    files.writeStimulus(stimulus);
-    if (stimulus.getFirst() instanceof TaskStimulus.Drawn) {
-      notes.add(ExperimentFiles.DRAWN_STIMULUS);
-    }
+    Supplier<List<TaskStimulus>> stimulus = options.stimulus() == null
+        ? StimulusFile.generate(files, generator, plan.tasks(), options.largestStimulus(), notes::add)
+        : StimulusFile.write(files, generator.stimulus(options.stimulus(), plan.tasks(), plan.tasks() - stimulations.size()));
     List<SparseRates> undisturbed = generator.feedForwardRates(inputs, plan.tasks() - stimulations.size());
     List<SparseRates> feedForwardRates = undisturbed.size() > 1 ? Stimulation.completed(undisturbed, stimulations) : undisturbed;
     if (config.population().feedForward() > 0) {
@@ -155,7 +152,7 @@ public final class ExperimentInitializer {
     }
     Function<List<NeuronTable>, Experiment> draft = tables -> Experiment.of(
         config, constants, staticSynapses, plasticSynapses, options.wiring().couplings().map(InitialCouplings::penalty).orElse(null),
-        Experiment.taskTables(stimulus, tables, feedForwardRates, stimulations));
+        Experiment.taskTables(stimulus.get(), tables, feedForwardRates, stimulations));
     TargetCurrents currents = currents(plan, options, constants, staticSynapses, activity, untrained, notes);
     if (currents instanceof RateTargets assumed && needsPilot(options)) {
       currents = PilotTraining.correct(assumed, each -> draft.apply(targets(plan, each)), options.threads(), progress);

@@ -5,8 +5,8 @@ import io.entrain.config.loading.GivenSettings;
 import io.entrain.recordings.CurrentTable;
 import io.entrain.recordings.FeedForwardSource;
 import io.entrain.recordings.TargetSource;
-import io.entrain.training.experiment.ExperimentGenerator;
 import io.entrain.training.experiment.NeuronChoice;
+import io.entrain.training.experiment.StimulusFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param targets files with the targets; null if a plugin generates them
  * @param feedForwardRates files with the rates of the feed-forward neurons; null if a plugin generates them
  * @param threads number of threads for the initial pass
- * @param largestStimulus size in bytes above which the stimulus is not stored but generated in each trial, with the same values
+ * @param largestStimulus size in bytes above which the stimulus is not stored, see {@link StimulusFile#generate}
  * @param neurons which neurons are trained, if the targets were recorded
  * @param wiring what the user says of the wiring besides the parameters
  * @param settings parameters that the user gives besides {@code entrain.conf}
@@ -56,7 +56,7 @@ public record InitOptions(
 
   /** Options for an initialisation in which a plugin generates the rates of the feed-forward neurons. */
   public InitOptions(int tasks, @Nullable TargetSource targets, int threads) {
-    this(tasks, targets, null, threads, ExperimentGenerator.LARGEST_STIMULUS, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
+    this(tasks, targets, null, threads, StimulusFile.LARGEST_STORED, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
   }
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */
