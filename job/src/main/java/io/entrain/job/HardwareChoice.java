@@ -23,13 +23,18 @@ record HardwareChoice(int gpus, String obstacle) {
    * @throws ConfigException if a number of GPUs was given that cannot be used
    */
   static Backend backend(JobContext context, ExperimentDirectory directory, int trials) {
+    return backend(context, () -> Workload.of(directory, trials, context));
+  }
+
+  /** Chooses the hardware for any workload, which is computed only if there are GPUs. */
+  static Backend backend(JobContext context, Supplier<Workload> workload) {
     Integer gpus = context.gpus();
     if (gpus == null) {
       return Backend.selected();
     }
     Optional<Backend> offered =
         Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
-    HardwareChoice choice = offered.map(backend -> ofGpus(backend, () -> Workload.of(directory, trials, context), gpus))
+    HardwareChoice choice = offered.map(backend -> ofGpus(backend, workload, gpus))
         .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {
       return offered.orElseThrow().using(choice.gpus());

@@ -91,7 +91,7 @@ public final class InitJob {
     this.reporter = reporter;
     method = RecordedNetwork.method(Inputs.parse(request.inputs));
     InitSources sources = request.sources;
-    options = SourceResolver.resolve(sources);
+    options = SourceResolver.resolve(sources).with(new InitialPassHardware(reporter.context()));
     recording = sources.targetFiles().stream().findFirst().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent());
     rates = Optional.ofNullable(options.targets()).filter(targets -> targets.activity() instanceof TargetSource.Activity.Rates);
     boolean asConverted = sources.rows == null && sources.heldOutFold().isPresent();
@@ -247,7 +247,7 @@ public final class InitJob {
     denoised.fold = null;
     denoised.dataset = null;
     return initialise(
-        request.directory, SourceResolver.resolve(denoised).with(chosen.threads()).with(chosen.settings()),
+        request.directory, SourceResolver.resolve(denoised).with(chosen.threads()).with(chosen.settings()).with(chosen.hardware()),
         Provenance.of(denoised, provenance.recording(), provenance.heldOutFold()), reporter);
   }
 
@@ -289,7 +289,7 @@ public final class InitJob {
                 ? bin
                 : recording.map(file -> file.session().timing().binWidthS())
                     .orElseGet(() -> own.after("").experiment().time().learnEveryMs() / 1000))));
-    return BalancedParameters.text(learned, own, options.wiring(), reporter.context()::threadsFor, reporter);
+    return BalancedParameters.text(learned, own, options.wiring(), options.hardware(), reporter.context()::threadsFor, reporter);
   }
 
   private String parametersWithoutCouplings(RatesToLearn learned) {
@@ -304,7 +304,9 @@ public final class InitJob {
 
   static Result initialise(Path directory, InitOptions options, TargetDivision division, Provenance provenance, Reporter reporter) {
     Consumer<ExperimentFiles> writer = ProvenanceFile.writer(provenance, directory);
-    InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, options, division, reporter, writer));
+    InitOptions placed =
+        options.hardware() instanceof InitialPassHardware ? options : options.with(new InitialPassHardware(reporter.context()));
+    InitReport report = reporter.during("reading the inputs", () -> LocalExperiment.init(directory, placed, division, reporter, writer));
     report.problems().forEach((problem, note) -> reporter.warn(switch (problem) {
       case SYNCHRONY -> Warning.Kind.SYNCHRONY;
       case SILENCE -> Warning.Kind.SILENT_NETWORK;

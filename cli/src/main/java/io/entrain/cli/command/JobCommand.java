@@ -12,7 +12,6 @@ import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.ImportRequest;
-import io.entrain.request.InitRequest;
 import io.entrain.request.PerturbRequest;
 import io.entrain.request.Request;
 import io.entrain.request.Submittable;
@@ -45,10 +44,7 @@ public class JobCommand extends BaseCommand {
     if (request instanceof Submittable || request instanceof AnalyseRequest || request instanceof ImportRequest) {
       line.addMixin("threads", threads);
     }
-    if (request instanceof Submittable && !(request instanceof InitRequest)) {
-      line.addMixin("gpu", gpu);
-    }
-    return request instanceof Submittable ? line.addMixin("cluster", submission) : line;
+    return request instanceof Submittable ? line.addMixin("gpu", gpu).addMixin("cluster", submission) : line;
   }
 
   @Override

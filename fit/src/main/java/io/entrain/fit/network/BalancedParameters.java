@@ -11,6 +11,7 @@ import io.entrain.network.EdgeList;
 import io.entrain.network.InitialActivity;
 import io.entrain.recordings.synapse.SynapseList;
 import io.entrain.training.initialisation.Embedding;
+import io.entrain.training.initialisation.PassHardware;
 import io.entrain.training.initialisation.StaticNetwork;
 import io.entrain.training.initialisation.SynchronyCheck;
 import io.entrain.training.initialisation.WiringOptions;
@@ -64,7 +65,8 @@ public final class BalancedParameters {
 
   /** Returns the text of the parameters, which those of the user will follow. {@code own}: these. */
   public static String text(
-      RatesToLearn recorded, BaseParameters own, WiringOptions wiring, ToIntFunction<ExperimentConfig> threads, ProgressListener progress) {
+      RatesToLearn recorded, BaseParameters own, WiringOptions wiring, PassHardware hardware, ToIntFunction<ExperimentConfig> threads,
+      ProgressListener progress) {
     BalancedParameters chosen = new BalancedParameters(own);
     RatesToLearn rates = recorded.undisturbed();
     wiring.fixed().map(SynapseList::numbered).ifPresentOrElse(chosen::takeSize, () -> chosen.chooseSize(rates.neurons()));
@@ -74,7 +76,7 @@ public final class BalancedParameters {
     chosen.setExternalInput(FIRST_INPUT);
     chosen.values.put("white", "0");
     chosen.values.put("inhibitory", "\"-wpee\"");
-    StaticNetwork network = new StaticNetwork(chosen.config(), wiring, PluginLoader.ofAnySource(), progress);
+    StaticNetwork network = new StaticNetwork(chosen.config(), wiring, PluginLoader.ofAnySource(), hardware, progress);
     double wantedHz = Math.clamp(rates.table().all().average().orElseThrow(), MIN_RATE_HZ, MAX_RATE_HZ);
     InitialActivity activity = chosen.findNoise(() -> chosen.findExternalInput(network, wantedHz, threads.applyAsInt(chosen.config())));
     double ratio = activity.excitatoryRateHz() / activity.inhibitoryRateHz();

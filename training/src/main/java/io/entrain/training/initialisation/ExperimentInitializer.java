@@ -81,7 +81,8 @@ public final class ExperimentInitializer {
     FeedForwardPlan inputs =
         options.feedForwardRates() == null ? FeedForwardPlan.generated() : FeedForwardPlan.read(config, options.feedForwardRates());
     Lazy<StaticNetwork.Activity> untrained = new Lazy<>(
-        () -> new StaticNetwork(config, options.wiring(), directory.plugins(), progress).measure(config, options.threads()));
+        () -> new StaticNetwork(config, options.wiring(), directory.plugins(), options.hardware(), progress)
+            .measure(config, options.threads()));
     TargetPlan all = plan(options, inputs.tables(), untrained);
     List<String> notes = new ArrayList<>();
     AttributeTable known = NeuronAttributes.of(directory.path(), all, RecordedUnits.of(config).count(), notes::add);
@@ -133,10 +134,10 @@ public final class ExperimentInitializer {
     if (staticSynapses != null) {
       files.writeStatic(staticSynapses);
     }
-    InitialActivity activity = initialPass(constants, staticSynapses, options.threads());
+    InitialActivity activity = initialPass(constants, staticSynapses, options);
     Optional<String> synchrony = SynchronyCheck
         .warning(
-            config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options.threads()).synchrony());
+            config, activity.synchrony(), sig -> initialPass(withNoise(constants, sig), staticSynapses, options).synchrony());
     synchrony.ifPresent(notes::add);
     SynapseTable plasticSynapses = wiring.plasticSynapses(plan, activity, notes);
     Optional<SharedInputs> shared = SharedInputs.of(config, plasticSynapses);
@@ -208,9 +209,9 @@ public final class ExperimentInitializer {
         WhiteNoise.of(config.dynamics().noise().model(), strengths, config.time().dtMs(), tauMs));
   }
 
-  private InitialActivity initialPass(NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
+  private InitialActivity initialPass(NeuronConstants constants, @Nullable SynapseTable staticSynapses, InitOptions options) {
     progress.advanced("initial pass", 0, 1);
-    InitialActivity activity = InitialPass.run(config, constants, staticSynapses, threads);
+    InitialActivity activity = InitialPass.run(config, constants, staticSynapses, options.hardware(), options.threads());
     progress.advanced("initial pass", 1, 1);
     return activity;
   }
@@ -234,8 +235,9 @@ public final class ExperimentInitializer {
     TargetCurrents currents =
         plan.currents(config, directory.plugins(), constants, staticSynapses, activity, needsPilot(options) && !few, notes);
     if (currents instanceof RateTargets assumed && needsPilot(options) && few) {
-      StaticNetwork.Activity measured =
-          embedded ? untrained.get() : StaticNetwork.measure(config, constants, staticSynapses, options.threads(), progress);
+      StaticNetwork.Activity measured = embedded
+          ? untrained.get()
+          : StaticNetwork.measure(config, constants, staticSynapses, options.hardware(), options.threads(), progress);
       currents = assumed.with(MeasuredTransfers.of(assumed.transfers(), plan::isTrained, measured, config));
       notes.add("the currents for the recorded rates are then corrected by the rates that the neurons have in the untrained network");
     }

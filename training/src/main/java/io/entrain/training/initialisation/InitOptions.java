@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings parameters that the user gives besides {@code entrain.conf}
  * @param refinement how the targets are changed at the end
  * @param stimulus the stimulus; null if a plugin generates it
+ * @param hardware runs the initial pass
  */
 public record InitOptions(
     int tasks,
@@ -33,7 +34,8 @@ public record InitOptions(
     WiringOptions wiring,
     GivenSettings settings,
     TargetRefinement refinement,
-    @Nullable CurrentTable stimulus) {
+    @Nullable CurrentTable stimulus,
+    PassHardware hardware) {
   /** The result of each loop lists all tasks, so more of them could not be trained even by the smallest network. */
   public static final int MAX_TASKS = 100_000;
 
@@ -51,7 +53,9 @@ public record InitOptions(
       NeuronChoice neurons,
       WiringOptions wiring,
       GivenSettings settings) {
-    this(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE, null);
+    this(
+        tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, TargetRefinement.NONE, null,
+        PassHardware.PROCESSORS);
   }
 
   /** Options for an initialisation in which a plugin generates the rates of the feed-forward neurons. */
@@ -61,22 +65,32 @@ public record InitOptions(
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */
   public InitOptions with(GivenSettings given) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement, stimulus);
+    return new InitOptions(
+        tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, given, refinement, stimulus, hardware);
   }
 
   /** The same options with another wiring. */
   public InitOptions with(WiringOptions other) {
-    return new InitOptions(tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement, stimulus);
+    return new InitOptions(
+        tasks, targets, feedForwardRates, threads, largestStimulus, neurons, other, settings, refinement, stimulus, hardware);
   }
 
   /** The same options with another number of threads. */
   public InitOptions with(int number) {
-    return new InitOptions(tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement, stimulus);
+    return new InitOptions(
+        tasks, targets, feedForwardRates, number, largestStimulus, neurons, wiring, settings, refinement, stimulus, hardware);
+  }
+
+  /** The same options with other hardware. */
+  public InitOptions with(PassHardware other) {
+    return new InitOptions(
+        tasks, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, refinement, stimulus, other);
   }
 
   /** The same options with a stimulus of the user. Unless files have the targets, it also tells the number of tasks. */
   public InitOptions with(CurrentTable given) {
     int number = tasks == 0 && targets == null && given.conditions() > 1 ? given.conditions() : tasks;
-    return new InitOptions(number, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, refinement, given);
+    return new InitOptions(
+        number, targets, feedForwardRates, threads, largestStimulus, neurons, wiring, settings, refinement, given, hardware);
   }
 }

@@ -4,7 +4,6 @@ import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
-import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.NetworkPart;
@@ -21,6 +20,7 @@ import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.CurrentStatistics;
 import io.entrain.training.metrics.FiringRate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +28,30 @@ import org.jspecify.annotations.Nullable;
 public final class InitialPass {
   private InitialPass() {}
 
+  /** As the method with hardware, on processors. */
+  public static InitialActivity run(
+      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
+    return run(config, constants, staticSynapses, PassHardware.PROCESSORS, threads);
+  }
+
   /**
    * Runs the initial pass of a whole network in this process.
    *
    * @param staticSynapses null if there are none
    */
   public static InitialActivity run(
-      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, int threads) {
+      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, PassHardware hardware, int threads) {
     NeuronRange all = new NeuronRange(0, constants.neurons());
     NetworkModel model = model(config, constants, staticSynapses, all);
-    NetworkPart network = LocalNetworkPart.withoutLearning(Backend.processors(), model, all.split(threads), null);
-    return run(network, model, inputs(config, constants, 0), config.population(), config.samples().initialPass());
+    return hardware.run(config, backend -> {
+      List<NeuronRange> ranges = all.split(backend.partitions(threads));
+      LocalNetworkPart network = LocalNetworkPart.withoutLearning(backend, model, ranges, null);
+      try {
+        return run(network, model, inputs(config, constants, 0), config.population(), config.samples().initialPass());
+      } finally {
+        IntStream.range(0, ranges.size()).forEach(network::release);
+      }
+    });
   }
 
   /**

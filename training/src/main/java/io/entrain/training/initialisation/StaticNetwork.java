@@ -28,13 +28,16 @@ public final class StaticNetwork {
 
   private final PluginLoader plugins;
   private final WiringOptions wiring;
+  private final PassHardware hardware;
   private final ProgressListener progress;
   private final @Nullable SynapseTable synapses;
 
   /** Draws the static synapses, or takes those of the options. */
-  public StaticNetwork(ExperimentConfig config, WiringOptions wiring, PluginLoader plugins, ProgressListener progress) {
+  public StaticNetwork(
+      ExperimentConfig config, WiringOptions wiring, PluginLoader plugins, PassHardware hardware, ProgressListener progress) {
     this.plugins = plugins;
     this.wiring = wiring;
+    this.hardware = hardware;
     this.progress = progress;
     ExperimentConfig signed = Embedding.withSigns(config, wiring);
     int neurons = config.population().neurons();
@@ -47,19 +50,20 @@ public final class StaticNetwork {
   public InitialActivity run(ExperimentConfig config, double durationMs, int threads) {
     progress.advanced(PHASE, 0, 1);
     ExperimentConfig signed = Embedding.withSigns(config, wiring);
-    return InitialPass.run(lasting(signed, durationMs), ConstantsFactory.of(signed, plugins), synapses, threads);
+    return InitialPass.run(lasting(signed, durationMs), ConstantsFactory.of(signed, plugins), synapses, hardware, threads);
   }
 
   Activity measure(ExperimentConfig config, int threads) {
     ExperimentConfig signed = Embedding.withSigns(config, wiring);
-    return measure(signed, ConstantsFactory.of(signed, plugins), synapses, threads, progress);
+    return measure(signed, ConstantsFactory.of(signed, plugins), synapses, hardware, threads, progress);
   }
 
   /** Measures any network in one long pass, because each pass begins with a burst. */
   static Activity measure(
-      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable synapses, int threads, ProgressListener progress) {
+      ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable synapses, PassHardware hardware, int threads,
+      ProgressListener progress) {
     progress.advanced(PHASE, 0, 1);
-    InitialActivity pass = InitialPass.run(lasting(config, 1000 * MEASURED_S), constants, synapses, threads);
+    InitialActivity pass = InitialPass.run(lasting(config, 1000 * MEASURED_S), constants, synapses, hardware, threads);
     double[] inputs = constants.synapses().externalInput().clone();
     Vectors.addScaled(inputs, pass.meanCurrent(), 1);
     return new Activity(Vectors.of(inputs.length, neuron -> pass.spikeCounts()[neuron] / MEASURED_S), inputs, MEASURED_S);
