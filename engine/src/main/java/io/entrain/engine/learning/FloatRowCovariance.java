@@ -101,6 +101,18 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
   }
 
   @Override
+  public void repeat(int earlier, int local, RealArray row) {
+    FloatRowBatch from = batches[layout.batch(earlier)];
+    FloatRowBatch to = batches[layout.batch(local)];
+    if (from.height == to.height) {
+      System.arraycopy(
+          from.squares, from.index(layout.lane(earlier), 0, 0), to.squares, to.index(layout.lane(local), 0, 0), to.height * to.width);
+    } else {
+      set(local, row, 0, row.length());
+    }
+  }
+
+  @Override
   public void set(int local, RealArray source, int at, int length) {
     float[] values = ((RealArray.Float32) source).values();
     int lane = layout.lane(local);

@@ -1,6 +1,7 @@
 package io.entrain.engine.learning;
 
 import io.entrain.config.NumericsConfig;
+import io.entrain.engine.linalg.RealArray;
 
 /**
  * What recursive least squares keeps of earlier updates, apart from the weights, to compute the gain. The row of a neuron is the lower
@@ -16,6 +17,11 @@ public interface GainState extends LearnedRows {
   /** Whether the initial P of a neuron with plastic inputs must be set. This is done once for all neurons that share it. */
   default boolean needsInitialValue(int local) {
     return firstEqual(local) == local;
+  }
+
+  /** Gives a neuron the row that an earlier neuron has just got, {@code row}. Some layouts copy it faster than they arrange it. */
+  default void repeat(int earlier, int local, RealArray row) {
+    set(local, row, 0, row.length());
   }
 
   /** Applies all pending updates. Since this rounds, call it at fixed points only, that is, at the end of a loop. */

@@ -80,6 +80,7 @@ final class GainSolvers {
     double scale = ((CovarianceConfig.Stored) model.numerics().covariance()).scale();
     SynapseTable synapses = model.plasticSynapses();
     double[] lastSigns = {};
+    int lastComputed = 0;
     @Nullable RealArray covariance = null;
     for (int local = 0; local < layout.range().size(); local++) {
       int n = layout.inDegree(local);
@@ -100,8 +101,11 @@ final class GainSolvers {
         }
         covariance = RealArray.copyOf(solver.precision(), triangle, triangle.length);
         lastSigns = signs;
+        lastComputed = local;
+        solver.set(local, covariance, 0, covariance.length());
+      } else {
+        solver.repeat(lastComputed, local, covariance);
       }
-      solver.set(local, covariance, 0, covariance.length());
     }
     return solver;
   }
