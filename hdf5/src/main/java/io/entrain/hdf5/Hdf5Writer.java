@@ -22,6 +22,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntFunction;
 
 /**
@@ -232,15 +234,27 @@ public final class Hdf5Writer {
    * @throws DataFileException if it cannot be written; an existing file is then unchanged
    */
   public void write(Path file) {
+    write(file, new ReentrantLock());
+  }
+
+  /**
+   * As {@link #write(Path)}, for threads that write several files from one source that is not thread-safe.
+   *
+   * @param source held while arrays are asked for, but not while the file is forced to disk
+   */
+  public void write(Path file, Lock source) {
     AtomicFile.write(
         file,
         channel -> {
+          source.lock();
           try {
             writeTo(channel);
           } catch (UncheckedIOException e) {
             throw e.getCause();
           } catch (io.jhdf.exceptions.HdfException e) {
             throw new IOException(IoFailures.rootCause(e), e);
+          } finally {
+            source.unlock();
           }
           verify(file, channel);
         });

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the shards of this process in one epoch and reports to the actor of the epoch, which may be on another node. It opens the shards,
  * starts one actor for each, sends every loop to all of them, and collects their results. It also writes the node's parts of checkpoints,
- * from a copy if there is enough memory, so that the next loop can start meanwhile. It stops after the first failure, on request, or when
- * the actor of the epoch has stopped.
+ * from a copy if a loop follows and there is enough memory, so that this loop can start meanwhile. It stops after the first failure, on
+ * request, or when the actor of the epoch has stopped.
  */
 final class ShardHost extends AbstractBehavior<ShardHost.Command> {
   private final EpochOrder order;
@@ -129,8 +129,8 @@ final class ShardHost extends AbstractBehavior<ShardHost.Command> {
         abort("shard " + (shard + 1) + " of this epoch was lost"); // the others cannot continue without it
         yield report(results.failed(shard, cause));
       }
-      case TaskReceived(ShardProtocol.SavePart(CheckpointId id)) ->
-          onFileDispatcher(Objects.requireNonNull(shards)::prepareSave, copy -> new SavePrepared(id, copy));
+      case TaskReceived(ShardProtocol.SavePart(CheckpointId id, boolean loopFollows)) ->
+          onFileDispatcher(() -> Objects.requireNonNull(shards).prepareSave(loopFollows), copy -> new SavePrepared(id, copy));
       case SavePrepared(CheckpointId id, StateCopy copy) -> {
         onFileDispatcher(() -> copy.write(id), PartWritten::new);
         yield copy.copied() ? report(new ShardProtocol.StateCopied(order.node())) : this;

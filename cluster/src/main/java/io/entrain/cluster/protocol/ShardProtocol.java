@@ -66,8 +66,12 @@ public final class ShardProtocol {
   /** Runs a loop. */
   public record RunLoop(PlannedLoop loop) implements Task {}
 
-  /** Writes the node's part of a checkpoint. The next loop may be sent after {@link StateCopied}, before the part is written. */
-  public record SavePart(CheckpointId id) implements Task {}
+  /**
+   * Writes the node's part of a checkpoint. The next loop may be sent after {@link StateCopied}, before the part is written.
+   *
+   * @param loopFollows whether a loop waits for this. If not, the node writes its state without copying it first
+   */
+  public record SavePart(CheckpointId id, boolean loopFollows) implements Task {}
 
   /** Ends the epoch. */
   public record Close(String reason) implements Task {}

@@ -43,10 +43,11 @@ public interface EpochShards extends AutoCloseable {
   }
 
   /**
-   * Prepares a part of a checkpoint: what was learned, or measured in the initial pass. If there is enough memory, the result holds a copy,
-   * and the next loop may start before it is written. Must not be called during a loop, nor before the previous result is written.
+   * Prepares a part of a checkpoint: what was learned, or measured in the initial pass. If a loop follows and there is enough memory, the
+   * result holds a copy, and this loop may start before it is written. Must not be called during a loop, nor before the previous result is
+   * written.
    */
-  StateCopy prepareSave();
+  StateCopy prepareSave(boolean loopFollows);
 
   /** Aborts the current loop and all later ones. May be called from any thread. */
   void abort(String reason);

@@ -22,7 +22,7 @@ record InitialPassShards(InitialPassRunner runner, boolean onGpus, EpochLinks li
   }
 
   @Override
-  public StateCopy prepareSave() {
+  public StateCopy prepareSave(boolean loopFollows) {
     return new StateCopy(false, runner::writePart);
   }
 

@@ -20,7 +20,7 @@ final class TrainingShards implements EpochShards {
   private final CheckpointStore store;
   private final EpochLinks links;
   private final CopyMemory copyMemory = new CopyMemory();
-  /** Memory for copies of the state. Allocated for the first checkpoint and then reused; null: not allocated. */
+  /** Memory for copies of the state. Allocated for the first checkpoint that a loop follows, and then reused; null: not allocated. */
   private @Nullable LearnedState copy;
 
   TrainingShards(NetworkTrainer trainer, boolean onGpus, NeuronRange range, CheckpointStore store, EpochLinks links) {
@@ -71,12 +71,12 @@ final class TrainingShards implements EpochShards {
   }
 
   @Override
-  public StateCopy prepareSave() {
+  public StateCopy prepareSave(boolean loopFollows) {
     LearnedState state = trainer.state();
-    if (copy == null && copyMemory.suffices(trainer.learnedBytes())) {
+    if (loopFollows && copy == null && copyMemory.suffices(trainer.learnedBytes())) {
       copy = state.allocateCopy();
     }
-    if (copy == null) {
+    if (!loopFollows || copy == null) {
       return new StateCopy(false, id -> store.writePart(id, range, state));
     }
     LearnedState copied = copy;

@@ -24,7 +24,7 @@ record TrialShards(ShardTrials trials, TrialFolder folder, int shards, boolean o
   }
 
   @Override
-  public StateCopy prepareSave() {
+  public StateCopy prepareSave(boolean loopFollows) {
     throw new IllegalStateException("trials without learning have nothing to save");
   }
 

@@ -66,7 +66,7 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
    * Makes all nodes write their part of a checkpoint. The next loop may be sent after {@link StateCopied}, the next checkpoint after
    * {@link PartsSaved}.
    */
-  public record Save(CheckpointId id) implements Command {}
+  public record Save(CheckpointId id, boolean loopFollows) implements Command {}
 
   /** Ends the epoch. No further events follow. */
   public record Close(String reason) implements Command {}
@@ -141,9 +141,9 @@ public final class EpochActor extends AbstractOnMessageBehavior<EpochActor.Comma
         reports.expectLoop(run.loop());
         yield tellAll(new ShardProtocol.RunLoop(run.loop()));
       }
-      case Save(CheckpointId id) -> {
+      case Save(CheckpointId id, boolean loopFollows) -> {
         reports.expectParts();
-        yield tellAll(new ShardProtocol.SavePart(id));
+        yield tellAll(new ShardProtocol.SavePart(id, loopFollows));
       }
       case Close(String reason) -> {
         tellAll(new ShardProtocol.Close(reason));

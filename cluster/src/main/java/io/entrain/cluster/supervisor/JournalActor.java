@@ -110,7 +110,7 @@ final class JournalActor extends AbstractBehavior<JournalActor.Command> {
   /** Run this loop next. Loop 0 is the initial pass. */
   record Next(PlannedLoop loop, TaskCorrelations correlations) implements Event {}
 
-  record SaveRequested(CheckpointId id) implements Event {}
+  record SaveRequested(CheckpointId id, boolean loopFollows) implements Event {}
 
   record Saved(int loop) implements Event {}
 

@@ -261,7 +261,7 @@ final class RunJournal implements AutoCloseable {
     LoopSummary last = unsavedLoop;
     if (last != null && (training == null || step != NextStep.CONTINUE || training.checkpointDue(last, false))) {
       if (saving == null) {
-        events.accept(new JournalActor.SaveRequested(beginCheckpoint(last)));
+        events.accept(new JournalActor.SaveRequested(beginCheckpoint(last), trainsOn(step)));
       }
     } else if (saving == null || trainsOn(step)) {
       proceed(step);

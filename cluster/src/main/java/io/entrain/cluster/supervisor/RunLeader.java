@@ -150,9 +150,9 @@ final class RunLeader {
     switch (event) {
       case JournalActor.EpochPrepared next -> onEpochPrepared(next);
       case JournalActor.Next next -> onNext(next, now);
-      case JournalActor.SaveRequested(CheckpointId id) -> {
+      case JournalActor.SaveRequested(CheckpointId id, boolean loopFollows) -> {
         if (phase instanceof InEpoch) {
-          toEpoch(new EpochActor.Save(id));
+          toEpoch(new EpochActor.Save(id, loopFollows));
         }
       }
       case JournalActor.Saved(int loop) -> {

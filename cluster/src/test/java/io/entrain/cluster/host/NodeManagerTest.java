@@ -96,7 +96,7 @@ class NodeManagerTest {
     opened.release();
     order(1);
     ShardProtocol.ShardsOpened first = reports.expectMessageClass(ShardProtocol.ShardsOpened.class, TIMEOUT);
-    first.host().tell(new ShardProtocol.SavePart(new CheckpointId(1, 1)));
+    first.host().tell(new ShardProtocol.SavePart(new CheckpointId(1, 1), true));
     reports.expectMessageClass(ShardProtocol.StateCopied.class, TIMEOUT);
     order(2);
     reports.expectNoMessage();
@@ -113,7 +113,7 @@ class NodeManagerTest {
     opened.release();
     order(1);
     ShardProtocol.ShardsOpened first = reports.expectMessageClass(ShardProtocol.ShardsOpened.class, TIMEOUT);
-    first.host().tell(new ShardProtocol.SavePart(new CheckpointId(1, 1)));
+    first.host().tell(new ShardProtocol.SavePart(new CheckpointId(1, 1), true));
     reports.expectMessageClass(ShardProtocol.StateCopied.class, TIMEOUT);
     first.host().tell(new ShardProtocol.RunLoop(new PlannedLoop(2, 0, false, 0)));
     assertThat(reports.expectMessageClass(ShardProtocol.HostFailed.class, TIMEOUT).failure().message()).contains("unexpected loop");
@@ -185,7 +185,7 @@ class NodeManagerTest {
     }
 
     @Override
-    public StateCopy prepareSave() {
+    public StateCopy prepareSave(boolean loopFollows) {
       return new StateCopy(true, _ -> {
         written.acquireUninterruptibly();
         throw new IllegalStateException("this failure must be ignored");

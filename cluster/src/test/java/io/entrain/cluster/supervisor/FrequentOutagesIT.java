@@ -63,8 +63,8 @@ class FrequentOutagesIT {
 
       // Without a copy, the next loop waits for the checkpoint, so that no outage can interrupt it.
       @Override
-      public StateCopy prepareSave() {
-        return new StateCopy(false, super.prepareSave()::write);
+      public StateCopy prepareSave(boolean loopFollows) {
+        return new StateCopy(false, super.prepareSave(loopFollows)::write);
       }
     };
   }

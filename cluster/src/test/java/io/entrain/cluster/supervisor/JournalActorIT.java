@@ -39,6 +39,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Directives that arrive between two loops, and checkpoints that are written during a loop. */
 class JournalActorIT {
@@ -107,7 +109,8 @@ class JournalActorIT {
     journal.tell(new JournalActor.SkipLoop(epoch, step));
     JournalActor.SaveRequested requested = next(JournalActor.SaveRequested.class);
     assertThat(requested.id().loop()).isEqualTo(1);
-    journal.tell(new JournalActor.Publish(epoch, List.of(shards.prepareSave().write(requested.id())), step));
+    assertThat(requested.loopFollows()).isFalse();
+    journal.tell(new JournalActor.Publish(epoch, List.of(shards.prepareSave(false).write(requested.id())), step));
     assertThat(next(JournalActor.Saved.class).loop()).isEqualTo(1);
   }
 
@@ -159,7 +162,7 @@ class JournalActorIT {
   }
 
   private Saving beginToSave(ActorRef<JournalActor.Command> journal, NextStep step) {
-    Saving saving = new Saving(next(JournalActor.SaveRequested.class).id(), shards.prepareSave());
+    Saving saving = new Saving(next(JournalActor.SaveRequested.class).id(), shards.prepareSave(true));
     journal.tell(new JournalActor.Copied(epoch, step));
     return saving;
   }
@@ -185,6 +188,15 @@ class JournalActorIT {
     assertThat(new CheckpointStore(directory, loaded.experiment().digest()).list())
         .extracting("loop", "weightsDigest")
         .containsExactly(tuple(4, expected.get(3)), tuple(2, expected.get(1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, true"})
+  void shouldCopyTheStateOnlyIfALoopFollows(int loops, boolean copied) throws IOException {
+    ActorRef<JournalActor.Command> journal = begin(loops);
+    runAndRecord(journal);
+    runAndRecord(journal);
+    assertThat(shards.prepareSave(next(JournalActor.SaveRequested.class).loopFollows()).copied()).isEqualTo(copied);
   }
 
   @Test

@@ -365,7 +365,7 @@ final class SimulatedRun {
         if (saving == 0) {
           saving = unsaved;
           unsaved = 0;
-          emit(new JournalActor.SaveRequested(new CheckpointId(saving, current)));
+          emit(new JournalActor.SaveRequested(new CheckpointId(saving, current), true));
         }
       } else if (saving == 0 || (step == NextStep.CONTINUE || step == NextStep.SAVE) && loop < LOOPS) {
         proceed(step);

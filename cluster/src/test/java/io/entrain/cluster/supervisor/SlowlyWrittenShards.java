@@ -38,8 +38,8 @@ final class SlowlyWrittenShards extends WrappedShards {
   }
 
   @Override
-  public StateCopy prepareSave() {
-    StateCopy copy = super.prepareSave();
+  public StateCopy prepareSave(boolean loopFollows) {
+    StateCopy copy = super.prepareSave(loopFollows);
     return new StateCopy(
         copy.copied(),
         id -> {

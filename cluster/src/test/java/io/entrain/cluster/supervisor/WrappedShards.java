@@ -45,8 +45,8 @@ class WrappedShards implements EpochShards {
   }
 
   @Override
-  public StateCopy prepareSave() {
-    return shards.prepareSave();
+  public StateCopy prepareSave(boolean loopFollows) {
+    return shards.prepareSave(loopFollows);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.entrain.training.checkpoint;
 
 import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.LearnedState;
 import io.entrain.files.DataFileException;
 import io.entrain.hdf5.ElementType;
@@ -17,14 +18,20 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
  * Writes the data files of a part of a checkpoint: the plastic weights as a ragged table {@code wpWeightIn}, what belongs to their bounds
  * as a table {@code bounds}, and the lower triangles of P
  * as ragged tables {@code P}. P is divided into files of limited size, each with a contiguous range of neurons. Writes neuron by neuron:
- * the additional memory is that of P of one neuron and a small buffer.
+ * the additional memory is that of P of one neuron and a small buffer for each file. While one file gets its rows, other threads force
+ * earlier ones to disk and compute their checksums.
  */
 final class CheckpointWriter {
   static final String WEIGHTS = "wpWeightIn";
@@ -59,25 +66,28 @@ final class CheckpointWriter {
   CheckpointPart write(CheckpointId id, long save, NeuronRange range, LearnedState state) {
     boolean whole = id.epoch() == 0 && range.size() == state.neurons();
     String stem = CheckpointNames.stem(id, save, whole ? -1 : range.from());
-    List<StoredFile> weights = new ArrayList<>();
-    List<StoredFile> covariance = new ArrayList<>();
+    List<Hdf5Writer> ofCovariance = new ArrayList<>();
+    for (int from = range.from(); from < range.to();) {
+      NeuronRange inFile = new NeuronRange(from, endOfFile(state, new NeuronRange(from, range.to())));
+      ofCovariance.add(covariance(id.loop(), inFile, state));
+      from = inFile.to();
+    }
+    Lock rows = new ReentrantLock();
+    Queue<StoredFile> written = new ConcurrentLinkedQueue<>();
+    BiFunction<Hdf5Writer, String, StoredFile> write = (writer, name) -> {
+      writer.write(directory.resolve(name), rows);
+      StoredFile file = StoredFile.of(directory.resolve(name));
+      written.add(file);
+      return file;
+    };
     try {
-      if (range.size() > 0) {
-        weights.add(write(weights(id.loop(), range, state), CheckpointNames.weights(stem)));
-      }
-      NeuronRange rest = range;
-      while (rest.size() > 0) {
-        int end = endOfFile(state, rest);
-        String name = CheckpointNames.covariance(stem, covariance.size() + 1);
-        covariance.add(write(covariance(id.loop(), new NeuronRange(rest.from(), end), state), name));
-        rest = new NeuronRange(end, range.to());
-      }
+      return CheckpointPart.ofLoop(
+          range, range.size() == 0 ? List.of() : List.of(write.apply(weights(id.loop(), range, state), CheckpointNames.weights(stem))),
+          Parallel.map(ofCovariance.size(), file -> write.apply(ofCovariance.get(file), CheckpointNames.covariance(stem, file + 1))));
     } catch (DataFileException e) {
-      weights.forEach(file -> deleteAfter(e, file));
-      covariance.forEach(file -> deleteAfter(e, file));
+      written.forEach(file -> deleteAfter(e, file));
       throw e;
     }
-    return CheckpointPart.ofLoop(range, weights, covariance);
   }
 
   private Hdf5Writer weights(int loop, NeuronRange range, LearnedState state) {
@@ -149,12 +159,6 @@ final class CheckpointWriter {
         .attribute("/", LOOP, loop)
         .attribute("/", FIRST_NEURON, range.from())
         .attribute("/", NEURONS, range.size());
-  }
-
-  private StoredFile write(Hdf5Writer writer, String name) {
-    Path file = directory.resolve(name);
-    writer.write(file);
-    return StoredFile.of(file);
   }
 
   private void deleteAfter(DataFileException failure, StoredFile file) {
