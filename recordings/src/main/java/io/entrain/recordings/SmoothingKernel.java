@@ -36,22 +36,34 @@ public record SmoothingKernel(Shape shape, double widthS) {
    * @return the smoothed series, without these bins
    */
   public double[] smooth(double[] padded, double binWidthS) {
-    int reach = reach(binWidthS);
-    double[] weights = weights(binWidthS, reach);
-    double[] smoothed = new double[padded.length - 2 * reach];
-    for (int i = 0; i < smoothed.length; i++) {
-      double sum = 0;
-      double total = 0;
-      for (int k = 0; k < weights.length; k++) {
-        double value = padded[i + k];
-        if (!Double.isNaN(value)) {
-          sum += weights[k] * value;
-          total += weights[k];
+    return forPaddedSeries(binWidthS).apply(padded);
+  }
+
+  /** Smooths many series as {@link #smooth} does, with weights that are computed once. */
+  public UnaryOperator<double[]> forPaddedSeries(double binWidthS) {
+    double[] weights = weights(binWidthS, reach(binWidthS));
+    return padded -> {
+      double[] sums = new double[padded.length - weights.length + 1];
+      double[] totals = new double[sums.length];
+      for (int bin = 0; bin < padded.length; bin++) {
+        if (!Double.isNaN(padded[bin])) {
+          spread(padded[bin], bin, weights, sums, totals);
         }
       }
-      smoothed[i] = sum / total;
+      for (int i = 0; i < sums.length; i++) {
+        sums[i] /= totals[i];
+      }
+      return sums;
+    };
+  }
+
+  /** Adds the value of a padded bin to the weighted sums that include it, and its weights to their totals. */
+  private static void spread(double value, int bin, double[] weights, double[] sums, double[] totals) {
+    int end = Math.min(sums.length, bin + 1);
+    for (int i = Math.max(0, bin - weights.length + 1); i < end; i++) {
+      sums[i] += weights[bin - i] * value;
+      totals[i] += weights[bin - i];
     }
-    return smoothed;
   }
 
   /** Smooths a series of which nothing is known before its beginning and after its end: there, the kernel is cut. */

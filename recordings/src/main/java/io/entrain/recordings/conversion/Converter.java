@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 
 /** Converts one session: chooses its units, and computes their mean rates in all tasks and folds. */
 public final class Converter {
@@ -66,12 +67,7 @@ public final class Converter {
     before = observation.binsWithData(plan, reach, false);
     after = observation.binsWithData(plan, reach, true);
     RepeatedTrials.requireOtherActivity(plan);
-    Window[] ownTimes = plan.windows().untilOtherFolds(plan.used(), plan.fold());
-    rates = new UnitRates[recording.units().rows()];
-    for (int unit = 0; unit < rates.length; unit++) {
-      rates[unit] = new UnitRates(unit, observation, plan, reach, ownTimes, unit == 0 ? null : rates[unit - 1]);
-      progress.advanced("converting", unit + 1, rates.length);
-    }
+    rates = UnitRates.count(observation, plan, reach, progress);
   }
 
   /**
@@ -197,6 +193,7 @@ public final class Converter {
   /** For each task, the smoothed rates of the kept units in some folds, Hz. {@code scales}: a factor for each of these units. */
   private List<float[]> tables(int[] kept, IntPredicate chosen, double[] scales) {
     int[] folds = Indices.where(plan.folds(), chosen);
+    UnaryOperator<double[]> smoothing = settings.smoothing().forPaddedSeries(timing.binWidthS());
     List<float[]> tables = new ArrayList<>();
     for (int task = 0; task < plan.keys().size(); task++) {
       float[] table = new float[Math.multiplyExact(timing.rows(), kept.length)];
@@ -206,7 +203,7 @@ public final class Converter {
           boolean hasData = bin >= reach - before && bin < reach + timing.rows() + after;
           meanHz[bin] = hasData ? meanHz[bin] * scales[neuron] : Double.NaN;
         }
-        double[] smoothHz = settings.smoothing().smooth(meanHz, timing.binWidthS());
+        double[] smoothHz = smoothing.apply(meanHz);
         for (int row = 0; row < smoothHz.length; row++) {
           table[row * kept.length + neuron] = (float) smoothHz[row];
         }

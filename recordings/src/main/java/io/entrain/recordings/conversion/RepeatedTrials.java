@@ -1,7 +1,6 @@
 package io.entrain.recordings.conversion;
 
 import io.entrain.config.ConfigException;
-import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,11 +49,14 @@ public final class RepeatedTrials {
   }
 
   private static double[] counts(TrialTimes times, int trial) {
-    double[][] counts = new double[times.recording().units().rows()][times.timing().rows()];
-    for (int unit = 0; unit < counts.length; unit++) {
-      times.recording().count(trial, unit, times.fromS(trial), times.timing().binWidthS(), counts[unit]);
+    double[] ofUnit = new double[times.timing().rows()];
+    double[] counts = new double[Math.multiplyExact(times.recording().units().rows(), ofUnit.length)];
+    for (int unit = 0; unit * ofUnit.length < counts.length; unit++) {
+      Arrays.fill(ofUnit, 0);
+      times.recording().count(trial, unit, times.fromS(trial), times.timing().binWidthS(), ofUnit);
+      System.arraycopy(ofUnit, 0, counts, unit * ofUnit.length, ofUnit.length);
     }
-    return Vectors.concatenate(counts, counts.length);
+    return counts;
   }
 
   /** Returns a trial and its copy. {@code activity}: numbers that are equal for copies, and positive where a unit was active. */
@@ -64,7 +66,7 @@ public final class RepeatedTrials {
     Map<Integer, int[]> copies = new TreeMap<>();
     for (int trial : trials) {
       double[] values = activity.apply(trial);
-      if (Arrays.stream(values).filter(value -> value > 0).count() >= MIN_ACTIVE_BINS) {
+      if (Arrays.stream(values).filter(value -> value > 0).limit(MIN_ACTIVE_BINS).count() == MIN_ACTIVE_BINS) {
         ActivityChecksum checksum = new ActivityChecksum();
         checksum.addCounts(values);
         different.computeIfAbsent(task[trial], _ -> new HashSet<>()).add(checksum.text());

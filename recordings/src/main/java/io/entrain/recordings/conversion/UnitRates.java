@@ -1,21 +1,25 @@
 package io.entrain.recordings.conversion;
 
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The activity of one unit, summed over the trials of each task and fold, with more bins at both ends of the window, for smoothing. */
 final class UnitRates {
+  /** Binned activity has the units as its last axis, so this number of them are counted in one trial before the next. */
+  private static final int BLOCK_UNITS = 32;
+
   private final TrialPlan plan;
   private final Timing timing;
   private final int reach;
-  private final Sums all;
-
+  private Sums all;
   /** The same without the bins that belong to another fold. */
-  private final Sums apart;
-
+  private Sums apart;
   /** The spikes in the windows of all trials, and the number of bins in them that have data. */
   private double spikes;
   private long binsWithData;
@@ -26,12 +30,24 @@ final class UnitRates {
       this(new float[plan.keys().size()][plan.folds()][bins], new int[plan.keys().size()][plan.folds()][bins]);
     }
 
-    /** Adds a trial. Its bins without data are NaN. */
-    void add(int task, int fold, double[] counts) {
-      for (int bin = 0; bin < counts.length; bin++) {
+    /** Adds the bins {@code from .. to-1} of a trial. Its bins without data are NaN. */
+    void add(int task, int fold, double[] counts, int from, int to) {
+      float[] ownSpikes = spikes[task][fold];
+      int[] ownTrials = trials[task][fold];
+      for (int bin = from; bin < to; bin++) {
         if (!Double.isNaN(counts[bin])) {
-          spikes[task][fold][bin] += (float) counts[bin];
-          trials[task][fold][bin]++;
+          ownSpikes[bin] += (float) counts[bin];
+          ownTrials[bin]++;
+        }
+      }
+    }
+
+    /** Takes the sums of some bins from others. */
+    void copy(Sums source, int from, int bins) {
+      for (int task = 0; task < spikes.length; task++) {
+        for (int fold = 0; fold < spikes[task].length; fold++) {
+          System.arraycopy(source.spikes[task][fold], from, spikes[task][fold], from, bins);
+          System.arraycopy(source.trials[task][fold], from, trials[task][fold], from, bins);
         }
       }
     }
@@ -43,41 +59,73 @@ final class UnitRates {
     }
   }
 
-  /**
-   * Counts the spikes.
-   *
-   * @param reach the number of bins that smoothing needs at each end
-   * @param ownTimes for each trial, the time around its event that has no window of another fold
-   * @param previous another unit, with which this one may share arrays
-   */
-  UnitRates(int unit, Observation observation, TrialPlan plan, int reach, Window[] ownTimes, @Nullable UnitRates previous) {
+  private UnitRates(TrialPlan plan, int reach) {
     this.plan = plan;
     this.reach = reach;
     timing = plan.times().timing();
+    all = new Sums(plan, timing.rows() + 2 * reach);
+    apart = new Sums(plan, timing.rows() + 2 * reach);
+  }
+
+  /**
+   * Counts the spikes of all units.
+   *
+   * @param reach the number of bins that smoothing needs at each end
+   */
+  static UnitRates[] count(Observation observation, TrialPlan plan, int reach, ProgressListener progress) {
+    Timing timing = plan.times().timing();
+    int[] trials = plan.used();
+    Window[] ownTimes = plan.windows().untilOtherFolds(trials, plan.fold());
+    int[] ownBefore = Arrays.stream(trials).map(trial -> binsUntil(reach, bin -> timing.timeS(-bin) < ownTimes[trial].fromS())).toArray();
+    int[] ownAfter =
+        Arrays.stream(trials).map(trial -> binsUntil(reach, bin -> timing.timeS(timing.rows() + bin) > ownTimes[trial].toS())).toArray();
+    UnitRates[] rates = new UnitRates[plan.times().recording().units().rows()];
     double[] counts = new double[timing.rows() + 2 * reach];
-    Sums withOthers = new Sums(plan, counts.length);
-    Sums withoutOthers = new Sums(plan, counts.length);
-    for (int trial : plan.used()) {
-      observation.count(trial, unit, -reach, counts);
-      withOthers.add(plan.task()[trial], plan.fold()[trial], counts);
-      for (int bin = 1; bin <= reach; bin++) {
-        if (timing.timeS(-bin) < ownTimes[trial].fromS()) {
-          counts[reach - bin] = Double.NaN;
-        }
-        if (timing.timeS(timing.rows() + bin) > ownTimes[trial].toS()) {
-          counts[reach + timing.rows() + bin - 1] = Double.NaN;
+    for (int first = 0; first < rates.length; first += BLOCK_UNITS) {
+      int end = Math.min(rates.length, first + BLOCK_UNITS);
+      for (int unit = first; unit < end; unit++) {
+        rates[unit] = new UnitRates(plan, reach);
+      }
+      for (int i = 0; i < trials.length; i++) {
+        for (int unit = first; unit < end; unit++) {
+          observation.count(trials[i], unit, -reach, counts);
+          rates[unit].add(trials[i], counts, ownBefore[i], ownAfter[i]);
         }
       }
-      withoutOthers.add(plan.task()[trial], plan.fold()[trial], counts);
-      for (int bin = reach; bin < reach + timing.rows(); bin++) {
-        if (!Double.isNaN(counts[bin])) {
-          spikes += counts[bin];
-          binsWithData++;
-        }
+      for (int unit = first; unit < end; unit++) {
+        rates[unit].complete(unit == 0 ? null : rates[unit - 1]);
+      }
+      progress.advanced("converting", end, rates.length);
+    }
+    return rates;
+  }
+
+  /** The number of bins beside the window, up to {@code reach}, before the first one of another fold. The test counts them from 1. */
+  private static int binsUntil(int reach, IntPredicate ofOtherFold) {
+    return IntStream.rangeClosed(1, reach).filter(ofOtherFold).findFirst().orElse(reach + 1) - 1;
+  }
+
+  /** Adds a trial. {@code ownBefore} and {@code ownAfter}: how many bins beside its window belong to no other fold. */
+  private void add(int trial, double[] counts, int ownBefore, int ownAfter) {
+    int task = plan.task()[trial];
+    int fold = plan.fold()[trial];
+    int end = counts.length - reach;
+    all.add(task, fold, counts, 0, counts.length);
+    apart.add(task, fold, counts, reach - ownBefore, reach);
+    apart.add(task, fold, counts, end, end + ownAfter);
+    for (int bin = reach; bin < end; bin++) {
+      if (!Double.isNaN(counts[bin])) {
+        spikes += counts[bin];
+        binsWithData++;
       }
     }
-    all = previous == null ? withOthers : withOthers.sharing(previous.all);
-    apart = withoutOthers.sharing(all).sharing(previous == null ? all : previous.apart);
+  }
+
+  /** Ends the counting. {@code previous}: another unit, with which this one may share arrays. */
+  private void complete(@Nullable UnitRates previous) {
+    apart.copy(all, reach, timing.rows());
+    all = previous == null ? all : all.sharing(previous.all);
+    apart = apart.sharing(all).sharing(previous == null ? all : previous.apart);
   }
 
   /** The mean rate in the windows of all trials, Hz. */
@@ -110,14 +158,17 @@ final class UnitRates {
   double[] ratesHz(int task, int[] folds) {
     Sums sums = folds.length == plan.folds() ? all : apart;
     double[] meanHz = new double[timing.rows() + 2 * reach];
-    for (int bin = 0; bin < meanHz.length; bin++) {
-      double sum = 0;
-      int trials = 0;
-      for (int fold : folds) {
-        sum += sums.spikes[task][fold][bin];
-        trials += sums.trials[task][fold][bin];
+    int[] trials = new int[meanHz.length];
+    for (int fold : folds) {
+      float[] ownSpikes = sums.spikes[task][fold];
+      int[] ownTrials = sums.trials[task][fold];
+      for (int bin = 0; bin < meanHz.length; bin++) {
+        meanHz[bin] += ownSpikes[bin];
+        trials[bin] += ownTrials[bin];
       }
-      meanHz[bin] = sum / (trials * timing.binWidthS());
+    }
+    for (int bin = 0; bin < meanHz.length; bin++) {
+      meanHz[bin] /= trials[bin] * timing.binWidthS();
     }
     return meanHz;
   }

@@ -32,7 +32,13 @@ public record BinnedRecording(
    * @param values rates or numbers of spikes; not modified
    */
   public static double leastError(double[] values) {
-    return -ROUNDING * Arrays.stream(values).filter(Double::isFinite).max().orElse(0);
+    double largest = Double.NEGATIVE_INFINITY;
+    for (double value : values) {
+      if (value > largest && value < Double.POSITIVE_INFINITY) {
+        largest = value;
+      }
+    }
+    return -ROUNDING * (Double.isFinite(largest) ? largest : 0);
   }
 
   /**
@@ -212,9 +218,44 @@ public record BinnedRecording(
     int part = part(trial);
     double from = fromS - zeroS[part];
     double ratio = snapped(widthS / binWidthS);
-    for (int i = 0; i < result.length; i++) {
+    int lastSegment = segments.at(from + (result.length - 1) * widthS + ROUNDING * binWidthS);
+    for (int i = 0; i < result.length;) {
       int segment = segments.at(from + i * widthS + ROUNDING * binWidthS);
+      int next = segment == lastSegment ? result.length : i + 1;
       double first = snapped((from - segments.startS()[segment]) / binWidthS) + segments.firstBins()[segment];
+      if (first == (int) first && ratio == (int) ratio && ratio >= 1) {
+        addWholeBins(part, unit, segment, (int) first, (int) ratio, result, i, next);
+      } else {
+        addDividedBins(part, unit, segment, first, ratio, result, i, next);
+      }
+      i = next;
+    }
+  }
+
+  /** Adds {@code ratio} bins to each of {@code result[from .. to-1]}. {@code first}: the bin with which {@code result[0]} begins. */
+  private void addWholeBins(int part, int unit, int segment, int first, int ratio, double[] result, int from, int to) {
+    int stride = units.rows();
+    int begin = Math.clamp(Math.ceilDiv((long) segments.firstBins()[segment] - first, ratio), from, to);
+    int end = Math.clamp(Math.floorDiv((long) segments.end(segment, bins) - first, ratio), begin, to);
+    Arrays.fill(result, from, begin, Double.NaN);
+    Arrays.fill(result, end, to, Double.NaN);
+    int at = (part * bins + first + begin * ratio) * stride + unit;
+    for (int i = begin; i < end; i++, at += ratio * stride) {
+      result[i] += ratio == 1 ? counts[at] : sumOfWholeBins(at, ratio, stride);
+    }
+  }
+
+  private double sumOfWholeBins(int at, int number, int stride) {
+    double sum = 0;
+    for (int bin = 0; bin < number; bin++) {
+      sum += counts[at + bin * stride];
+    }
+    return sum;
+  }
+
+  /** As {@link #addWholeBins}, for new bins whose edges may lie within the recorded ones. */
+  private void addDividedBins(int part, int unit, int segment, double first, double ratio, double[] result, int from, int to) {
+    for (int i = from; i < to; i++) {
       double begin = first + i * ratio;
       double end = first + (i + 1) * ratio;
       boolean inside = begin >= segments.firstBins()[segment] - ROUNDING && end <= segments.end(segment, bins) + ROUNDING;
