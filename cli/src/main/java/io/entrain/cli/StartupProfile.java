@@ -3,6 +3,9 @@ package io.entrain.cli;
 import com.sun.net.httpserver.HttpServer;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cluster.security.AccessToken;
+import io.entrain.files.AtomicFile;
+import io.entrain.hdf5.ElementType;
+import io.entrain.training.metrics.NpzWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -12,6 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Runs typical commands without output, so that the JVM can record what they load. The script {@code entrain} keeps the record as an AOT
@@ -31,6 +37,11 @@ final class StartupProfile {
   /** That of the default network. From 32 on, networks have other kernels. */
   private static final int DEFAULT_L = 29;
 
+  /** A recording to convert, with enough counts for the JVM to record how to compile its loops. */
+  private static final int TRIALS = 200;
+  private static final int BINS = 40;
+  private static final int UNITS = 200;
+
   private StartupProfile() {}
 
   public static void main(String[] args) throws IOException {
@@ -42,6 +53,7 @@ final class StartupProfile {
         run("param", args[1]);
       }
       case "control" -> control(directory);
+      case "convert" -> convert(directory);
       case "simulate" -> {
         initialise(directory, LARGE);
         run("train", args[1], "-n", "12", "-c", "2");
@@ -61,6 +73,28 @@ final class StartupProfile {
     String sizes = "Ncells = " + neurons + "\nK = " + neurons / 16 + "\nL = " + Math.min(neurons / 32, DEFAULT_L) + "\n";
     Files.writeString(directory.resolve("entrain.conf"), sizes + "seed = 1\n");
     run("init", directory.toString());
+  }
+
+  /** Converts binned counts and a table of spikes, and inspects the result. */
+  private static void convert(Path directory) throws IOException {
+    int[] counts = new SplittableRandom(1).ints(TRIALS * BINS * UNITS, 0, 20).map(draw -> draw / 19).toArray();
+    Path binned = directory.resolve("counts.npz");
+    AtomicFile.write(binned, channel -> {
+      NpzWriter npz = new NpzWriter(channel);
+      npz.begin("counts", ElementType.INT32, TRIALS, BINS, UNITS);
+      npz.put(counts);
+      npz.begin("trial_side", ElementType.INT32, TRIALS);
+      npz.put(IntStream.range(0, TRIALS).map(trial -> trial % 2).toArray());
+      npz.finish();
+    });
+    String converted = directory.resolve("counts.h5").toString();
+    run("convert", binned.toString(), converted, "--source-bin", "10ms", "--axes", "trial,time,unit", "--by", "side");
+    run("inspect", converted);
+    Path spikes = Files.writeString(
+        directory.resolve("spikes.csv"),
+        IntStream.range(0, counts.length / 10).filter(at -> counts[at] > 0).mapToObj(at -> at % UNITS + "," + at / 20_000.0)
+            .collect(Collectors.joining("\n", "unit,time\n", "\n")));
+    run("convert", spikes.toString(), directory.resolve("spikes.h5").toString());
   }
 
   /** Asks a server that knows no runs. */
