@@ -509,8 +509,14 @@ class Experiment:
         return self._table("utarg")
 
     def stimulus(self) -> np.ndarray:
-        """External stimulus, (conditions, steps, neurons), in the unit of :meth:`targets`."""
-        return self._table("X_stim")
+        """External stimulus, (conditions, steps, neurons), in the unit of :meth:`targets`. One that is not stored is generated again."""
+        file = self._ready() / "X_stim.h5"
+        if file.exists():
+            with h5py.File(file, "r") as opened:
+                if "X_stim" in opened:
+                    return opened["X_stim"][:]
+        with tempfile.TemporaryDirectory() as folder, h5py.File(self.export("stimulus", into=folder), "r") as opened:
+            return opened["X_stim"][:]
 
     def rates(self) -> np.ndarray:
         """Recorded rates that the targets were computed from, (conditions, time, neurons), in Hz."""
@@ -518,8 +524,6 @@ class Experiment:
 
     def _table(self, name: str) -> np.ndarray:
         with h5py.File(self._file(name + ".h5", "it does not exist for this network, or init() has not run"), "r") as file:
-            if name not in file:
-                raise EntrainError(f"{self.directory}: {name} is not stored, because it is large")
             return file[name][:]
 
     def _synapses(self, index: str, weights: str) -> Synapses:

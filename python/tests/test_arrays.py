@@ -132,6 +132,9 @@ class StimulusTest(WithNetworks):
         np.testing.assert_array_equal(self.network(stimulus=stimulus).stimulus(), stimulus.repeat(10, axis=1))
         self.assertRaisesRegex(entrain.EntrainError, "^stimulus: has the shape .* at most 40 rows", self.network, stimulus=np.ones((41, N)))
 
+    def test_should_generate_a_stimulus_that_is_not_stored(self) -> None:
+        np.testing.assert_array_equal(self.network("drawn", stimulus_limit=0).stimulus(), self.network().stimulus())
+
     def test_should_simulate_the_same_with_the_stimulus_that_has_come_out(self) -> None:
         first = self.network(stimulus=self.random.normal(size=(2, 1, N)))
         second = self.network("second", stimulus=first.stimulus())

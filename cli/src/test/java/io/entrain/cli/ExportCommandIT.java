@@ -51,6 +51,17 @@ class ExportCommandIT {
   @TempDir
   Path folder;
 
+  @Test
+  void shouldWriteTheStimulusThatInitWouldHaveStored() throws IOException {
+    Path stored = TinyNetwork.in(folder.resolve("stored"), "");
+    Path drawn = TinyNetwork.in(folder.resolve("drawn"), "");
+    assertSuccess(CommandRun.of("init", stored, "--tasks", 2));
+    assertSuccess(CommandRun.of("init", drawn, "--tasks", 2, "--stimulus-limit", 0));
+    assertSuccess(CommandRun.of("export", drawn, "--to", "stimulus"));
+    assertThat(drawn.resolve("stimulus/X_stim.h5")).hasSameBinaryContentAs(stored.resolve("X_stim.h5"));
+    assertThat(CommandRun.of("export", drawn, "--to", "stimulus", "--into", stored).code()).isEqualTo(ExitCode.BAD_INPUT);
+  }
+
   private Path trained(String parameters) throws IOException {
     Path data = TinyNetwork.in(folder.resolve("data"), parameters);
     assertSuccess(CommandRun.of("init", data));

@@ -39,6 +39,13 @@ class GpuCommandsIT {
   }
 
   @Test
+  void shouldSayWhyTheInitialPassUsesProcessors() throws IOException {
+    CommandRun initialised = CommandRun.of("init", "--gpu", TinyNetwork.in(shared.resolve("other"), ""));
+    assertThat(initialised.code()).as(initialised.err()).isZero();
+    assertThat(initialised.err()).containsOnlyOnce("processors are used: " + reason);
+  }
+
+  @Test
   void shouldFailIfANumberOfGpusIsMissing() {
     CommandRun trained = CommandRun.of("train", data, "--gpu=2");
     assertThat(trained.code()).isEqualTo(ExitCode.BAD_INPUT);

@@ -1,6 +1,8 @@
 package io.entrain.job;
 
 import io.entrain.analysis.LearnedReader;
+import io.entrain.config.ConfigException;
+import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
 import io.entrain.job.export.ExportFormat;
 import io.entrain.job.export.ExportedFiles;
@@ -12,7 +14,10 @@ import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.StimulusFile;
+import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,14 +25,32 @@ import java.util.Objects;
 
 /** Writes a network as files for another simulator, with a Python script that runs a trial. */
 public final class ExportJob {
-  /** The script is the first of the files. */
+  /** In place of a format, this asks for the file of the stimulus alone. */
+  public static final String STIMULUS = "stimulus";
+
+  /** The script is the first of the files. For {@link #STIMULUS}, the only file takes its place. */
   public record Result(Path script, List<Path> files, List<Warning> warnings) {}
 
   private ExportJob() {}
 
   public static Result run(ExportRequest request, JobContext context) {
     request.check();
-    return context.run(reporter -> run(request, reporter));
+    return context.run(reporter -> request.to.equalsIgnoreCase(STIMULUS) ? stimulus(request, reporter) : run(request, reporter));
+  }
+
+  private static Result stimulus(ExportRequest request, Reporter reporter) {
+    if (request.restore != null || request.task != 1 || request.trial != 1) {
+      throw new ConfigException("`to` stimulus: writes all conditions, and takes neither `restore`, `task` nor `trial`");
+    }
+    ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
+    Path folder = Objects.requireNonNullElse(request.into, directory.path().resolve(STIMULUS));
+    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.STIMULUS);
+    Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
+    reporter.hold(List.of(HeldResults.Name.of(folder)));
+    Directories.create(folder);
+    Path file = folder.resolve(ExperimentFiles.STIMULUS);
+    StimulusFile.writeValues(directory.files(), experiment.tasks().stream().map(TaskTables::stimulus).toList(), file);
+    return new Result(file, List.of(file), reporter.warnings());
   }
 
   private static Result run(ExportRequest request, Reporter reporter) {

@@ -22,7 +22,7 @@ public final class ExportRequest extends Request {
       names = "--to",
       paramLabel = "F",
       required = true,
-      description = "Format: sonata, brian2 or npz (NumPy).")
+      description = "Format: sonata, brian2 or npz (NumPy); or stimulus, for the values of the stimulus alone, as X_stim.h5.")
   public String to;
 
   @Option(

@@ -18,7 +18,9 @@ final class ShortOutputs {
 
   static void export(JobConsole console, ExportJob.Result result) {
     console.printFiles(result.files());
-    console.screen.line("run a trial with: python3 " + result.script());
+    if (result.script().toString().endsWith(".py")) {
+      console.screen.line("run a trial with: python3 " + result.script());
+    }
     console.screen.result(result);
   }
 
