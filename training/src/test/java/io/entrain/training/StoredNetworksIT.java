@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.Directories;
+import io.entrain.network.NeuronRange;
 import io.entrain.training.TrainOptions.Patience;
 import io.entrain.training.TrainOptions.ValidationInterval;
 import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.checkpoint.RestorePoint;
+import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentGenerator;
 import io.entrain.training.initialisation.InitOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,6 +81,17 @@ class StoredNetworksIT {
     int best = comparable.stream().max(Comparator.comparingDouble(loop -> loop.validation().explained().mean())).orElseThrow().loop();
     assertThat(new CheckpointStore(directory, network.config().digest()).best(_ -> {}).orElseThrow().loop()).isEqualTo(best);
     assertThat(trained).hasSize(Math.min(3, best + 2 - 3));
+  }
+
+  /** A large stimulus is not stored, so its generator must give the same values in all releases. */
+  @Test
+  void shouldDrawTheStimulusThatWasStored() throws IOException {
+    unpack(STORED.resolve("903ac2aa-default.zip"));
+    ExperimentDirectory opened = ExperimentDirectory.open(directory);
+    Experiment stored = Experiment.read(opened);
+    NeuronRange all = new NeuronRange(0, stored.model().neurons());
+    ExperimentGenerator generator = new ExperimentGenerator(stored.config(), all, opened.plugins(), ProgressListener.NONE);
+    assertThat(generator.stimulus(1, Long.MAX_VALUE).getFirst().digest(0)).isEqualTo(stored.tasks().getFirst().stimulus().digest(0));
   }
 
   @Test

@@ -187,6 +187,23 @@ class FloatRowCovarianceTest {
 
   /** A checkpoint has the lower triangle alone. */
   @Test
+  void shouldRepeatTheCovarianceOfAnEarlierNeuron() {
+    FloatPlasticSynapses synapses = synapses(21);
+    FloatRowCovariance rows = initialised(new FloatRowCovariance(synapses, DECAY), synapses.layout());
+    int earlier = NEURONS - 1;
+    int later = IntStream.range(0, earlier).filter(neuron -> rows.length(neuron) == rows.length(earlier)).findFirst().orElseThrow();
+    float[] expected = new float[rows.length(earlier)];
+    for (int i = 0; i < expected.length; i++) {
+      expected[i] = i + 1;
+    }
+    rows.set(earlier, new RealArray.Float32(expected), 0, expected.length);
+    rows.repeat(earlier, later, new RealArray.Float32(expected));
+    float[] repeated = new float[expected.length];
+    rows.copy(later, new RealArray.Float32(repeated), 0);
+    assertThat(repeated).containsExactly(expected);
+  }
+
+  @Test
   void shouldContinueFromItsTrianglesWithTheSameBits() {
     FloatPlasticSynapses synapses = synapses(21);
     LaneLayout layout = synapses.layout();

@@ -69,6 +69,15 @@ class CheckpointPartsTest {
   }
 
   @Test
+  void shouldDeleteTheOtherFilesOfAPartIfOneCannotBeWritten() throws IOException {
+    CheckpointStore store = new CheckpointStore(path, SharedDirectory.PARAMETERS, 15 * Float.BYTES, VisibilityTimeout.NONE);
+    Path obstacle = Files.createDirectories(path.resolve("P-ckpt10-r7-n2-2.h5/in-the-way")).getParent();
+    assertThatThrownBy(() -> store.writePart(ID, new NeuronRange(2, 6), SharedDirectory.state().after(10).learned()))
+        .isInstanceOf(DataFileException.class);
+    assertThat(path.toFile().list()).containsExactly(obstacle.getFileName().toString());
+  }
+
+  @Test
   void shouldStoreTheNeuronRangeInEachFile() {
     directory.write(ID, 0, 4);
     for (String name : List.of("P-ckpt10-r7-n4.h5", "wpWeightIn-ckpt10-r7-n4.h5")) {

@@ -1,6 +1,7 @@
 package io.entrain.training.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
@@ -66,6 +67,39 @@ class ExperimentTest {
     assertThat(digest(path.resolve("drawn"), ALL)).isEqualTo(digest(path.resolve("stored"), ALL));
     List<Long> digests = SmallExperiment.digests(stored.train(3, null, 1));
     assertThat(SmallExperiment.digests(drawn.train(3, null, 2))).isEqualTo(digests);
+  }
+
+  /** The network has enough neurons for several threads to draw its stimulus. */
+  private Path withStimulusLimit(String name, long bytes) throws IOException {
+    SmallExperiment experiment = new SmallExperiment(path.resolve(name), "Ncells = 1100, K = 4, L = 2, train_duration = 20 ms");
+    InitOptions options = new InitOptions(2, null, null, 1, bytes, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
+    LocalExperiment.open(experiment.file("")).init(options, ProgressListener.NONE);
+    return path.resolve(name);
+  }
+
+  @Test
+  void shouldDrawAStimulusAboveTheLimitOnceWithItsStoredValues() throws IOException {
+    Path stored = withStimulusLimit("stored", StimulusFile.LARGEST_STORED);
+    Path drawn = withStimulusLimit("drawn", 1);
+    assertThat(drawn.resolve("X_stim.h5").toFile()).size().isLessThan(5000);
+    assertThat(Experiment.read(ExperimentDirectory.open(drawn)).tasks()).extracting(TaskTables::stimulus)
+        .hasOnlyElementsOfType(TaskStimulus.Stored.class);
+    for (NeuronRange range : List.of(new NeuronRange(0, 1100), new NeuronRange(32, 1090))) {
+      assertThat(digest(drawn, range)).isEqualTo(digest(stored, range));
+    }
+  }
+
+  @Test
+  void shouldNotKeepTheStimulusInMemoryIfTheLimitIsZero() throws IOException {
+    assertThat(Experiment.read(ExperimentDirectory.open(withStimulusLimit("drawn", 0))).tasks()).extracting(TaskTables::stimulus)
+        .hasOnlyElementsOfType(TaskStimulus.Drawn.class);
+  }
+
+  @Test
+  void shouldRefuseAStimulusThatIsBothStoredAndDrawn() throws IOException {
+    Path drawn = withStimulusLimit("drawn", 1);
+    new EditedFile(drawn.resolve("X_stim.h5")).put("X_stim", new float[1], 1, 1, 1).save();
+    assertThatThrownBy(() -> digest(drawn, ALL)).hasMessageContaining("delete the attribute to use the dataset");
   }
 
   private ExperimentDigest digest(NeuronRange range) {
