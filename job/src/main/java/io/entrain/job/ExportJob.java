@@ -64,7 +64,7 @@ public final class ExportJob {
     InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
-        .restore(experiment, Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore))).synapses(experiment);
+        .restore(experiment, Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore))).synapses();
     ExportedNetwork network = ExportedNetwork.of(experiment, synapses, request.task - 1, request.trial - 1);
     reporter.hold(List.of(HeldResults.Name.of(folder)));
     List<Path> files = NetworkExport.write(
