@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.cli.output.ExitCode;
 import io.entrain.input.TimeCourse;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.TrialCurrentsFile;
