@@ -169,6 +169,7 @@ class InitOptions(TypedDict, total=False):
     itasks: Optional[str]
     embed: Optional[bool]
     threads: Optional[int]
+    gpu: Optional[int]
 
 
 class PerturbOptions(TypedDict, total=False):
