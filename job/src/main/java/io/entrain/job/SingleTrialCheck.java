@@ -118,7 +118,7 @@ record SingleTrialCheck(
     ExperimentDirectory opened = stored.directory();
     Experiment experiment = Experiment.read(opened);
     SynapseTable plastic =
-        new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop())).synapses(experiment);
+        new LearnedReader(opened, _ -> {}).restore(experiment, new RestorePoint.Loop(inputs.checkpointLoop())).synapses();
     List<Optional<ConnectivityTasks.Session>> checked = Parallel.map(sample.size(), i -> couplings.get(i).ifDetermined().map(found -> {
       SessionPart part = sessions.get(sample.get(i)).part();
       List<SynapticWeights> weights = SynapticWeights.of(experiment.model(), plastic, part.neurons());
