@@ -53,6 +53,8 @@ rem A node returns unused heap to its job. If it runs out of memory, it must exi
 if "%COMMAND%"=="node" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystemGC -XX:+ExitOnOutOfMemoryError"
 rem The process in which Python runs its commands returns unused heap while it waits for the next one.
 if "%COMMAND%"=="engine" set "MEMORY=%MEMORY% -XX:+UseAdaptiveSizePolicyWithSystemGC"
+rem By default, CUDA has only 8 queues for the streams of the networks that share a GPU.
+if not defined CUDA_DEVICE_MAX_CONNECTIONS set "CUDA_DEVICE_MAX_CONNECTIONS=32"
 rem The JVM does not start with two garbage collectors.
 for %%o in (%ENTRAIN_JAVA_OPTS%) do for %%g in (Serial Parallel G1 Z Shenandoah Epsilon) do if "%%~o"=="-XX:+Use%%gGC" set "COLLECTOR="
 set "COMMON=--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true %MEMORY% %COLLECTOR%"

@@ -42,11 +42,11 @@ several_gpus() {
   say "the same checkpoint after 4 loops on $count GPUs"
 }
 
-# Only --gpu without a number lets networks share a GPU.
+# The networks share the GPU, each in its own stream.
 sweep() {
   mkdir "$folder/processors" "$folder/gpu"
   echo "$small" | tee "$folder/processors/entrain.conf" >"$folder/gpu/entrain.conf"
-  run_on_gpu sweep "$folder/gpu" --seeds 4 -n 4 --ntrials 4 --threads 2 --gpu
+  run_on_gpu sweep "$folder/gpu" --seeds 4 -n 4 --ntrials 4 --threads 4 "$gpu"
   run sweep "$folder/processors" --seeds 4 -n 4 --ntrials 4 --threads 2
   for seed in 1 2 3 4; do
     compare_checkpoints "sweep/seed=$seed"
@@ -54,12 +54,12 @@ sweep() {
   say 'the same checkpoints of 4 networks'
 }
 
-# $1: a tool of compute-sanitizer. The known results have all kinds of cells and of P, but fit into one warp. With 600 neurons, several
-# blocks wait for each other; that command also trains a network like that of a fit, which uses the kernels for large covariances.
+# $1: a tool of compute-sanitizer. The known results have all kinds of built-in cells and of P, but fit into one warp. With 600 neurons and
+# a long delay, several blocks wait for each other; that command also trains a network like that of a fit, with one block and a large P.
 sanitizer() {
   command -v compute-sanitizer || skip 'compute-sanitizer is not installed'
   set -- compute-sanitizer --tool "$1" --target-processes all --error-exitcode 9 "$entrain"
-  "$@" devices --measure --backend "$backend" --neurons 600 --parameters "L = 4, K = 8, $short" --evidence "$folder"
+  "$@" devices --measure --backend "$backend" --neurons 600 --parameters "L = 4, K = 8, synaptic_delay = 3 ms, $short" --evidence "$folder"
   # shellcheck disable=SC2086 # several files
   "$@" verify --backend "$backend" --precision float32 $cases
   say 'no errors'

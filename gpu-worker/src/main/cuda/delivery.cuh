@@ -28,7 +28,7 @@ struct Synapses {
   int longestList;
   /** Number of spikes that are delivered together. */
   int spikesPerPass;
-  /** Number of threads that deliver a spike: a power of two, so that lists are about as long. */
+  /** Number of threads that deliver a spike: a power of two that divides the threads of a block, so that lists are about as long. */
   int threadsPerSpike;
   /** Whether plastic synapses deliver charge. */
   int plastic;

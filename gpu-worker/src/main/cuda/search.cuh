@@ -34,13 +34,10 @@ struct SpikeSearch {
       counts[threadIdx.x / WORD] = count;
     }
     __syncthreads();
-    int before = 0;
-    total = 0;
-    for (int warp = 0; warp < blockDim.x / WORD; warp++) {
-      before += warp < threadIdx.x / WORD ? counts[warp] : 0;
-      total += counts[warp];
-    }
-    return before;
+    const int ofWarp = threadIdx.x % WORD < blockDim.x / WORD ? counts[threadIdx.x % WORD] : 0;
+    const int upToWarp = sumUpToLane(ofWarp);
+    total = __shfl_sync(~0u, upToWarp, WORD - 1);
+    return __shfl_sync(~0u, upToWarp - ofWarp, threadIdx.x / WORD);
   }
 
   /** Writes the neurons that fired, ascending. The first one has the place `place`; places below zero and from `count` on are left out. */

@@ -121,10 +121,12 @@ __device__ inline void addFeedForward(const SpikeHistory& drawn, const SpikeHist
 /**
  * Simulates some steps. Each thread computes the same neurons in all of them, so that only spikes pass between threads. They are exchanged
  * once in every synaptic delay.
+ *
+ * @tparam ALONE whether this block has the whole network
+ * @param shared the shared memory for the delivery of spikes
  */
-template <typename Real, typename Cells>
-__device__ void simulate(const StepArguments<Real, Cells>& a) {
-  extern __shared__ double shared[];
+template <bool ALONE, typename Real, typename Cells>
+__device__ void simulateSteps(const StepArguments<Real, Cells>& a, void* shared) {
   const Mail<Real> mail(a.synapses, shared);
   const int begin = blockIdx.x * a.synapses.neuronsPerBlock;
   const int end = min(begin + a.synapses.neuronsPerBlock, (a.currents.neurons + WORD - 1) / WORD * WORD);
@@ -143,13 +145,57 @@ __device__ void simulate(const StepArguments<Real, Cells>& a) {
       }
     }
     if (a.delivers && (step % a.currents.delay == 0 || step == a.last)) {
-      if (!a.exchange.complete(a.fired, a.spikes, networkWords, undelivered, step, round++, mail.goesOn)) {
+      if (ALONE) {
+        __syncthreads();
+      } else if (!a.exchange.complete(a.fired, a.spikes, networkWords, undelivered, step, round++, mail.goesOn)) {
         return;
       }
       deliverAll(a.synapses, a.currents, mail, a.spikes, undelivered, step);
       undelivered = step + 1;
     }
   }
+}
+
+/** Simulates some steps with any number of blocks, and with the state in global memory. */
+template <typename Real, typename Cells>
+__device__ void simulate(const StepArguments<Real, Cells>& a) {
+  extern __shared__ double shared[];
+  simulateSteps<false>(a, shared);
+}
+
+/** Copies the state of the neurons that this thread computes, and to which it alone adds charge. */
+template <typename Real, typename Cells>
+__device__ void copyState(const StepArguments<Real, Cells>& from, const StepArguments<Real, Cells>& to) {
+  const int neurons = from.currents.neurons;
+#pragma unroll 1
+  for (int i = threadIdx.x; i < neurons; i += blockDim.x) {
+    to.potentials[i] = from.potentials[i];
+    to.refractoryUntil[i] = from.refractoryUntil[i];
+    to.currents.ue[i] = from.currents.ue[i];
+    to.currents.ui[i] = from.currents.ui[i];
+    to.currents.up[i] = from.currents.up[i];
+#pragma unroll 1
+    for (int at = i; at < 3 * from.currents.delay * neurons; at += neurons) {
+      to.currents.charge[at] = from.currents.charge[at];
+    }
+  }
+}
+
+/** Simulates some steps of a whole network in one block, which keeps the state in its shared memory meanwhile. BlockMemory has its size. */
+template <typename Real, typename Cells>
+__device__ void simulateAlone(const StepArguments<Real, Cells>& global) {
+  extern __shared__ double shared[];
+  const int size = global.synapses.neuronsPerBlock;
+  StepArguments<Real, Cells> a = global;
+  a.refractoryUntil = reinterpret_cast<int*>(shared);
+  a.potentials = reinterpret_cast<Real*>(a.refractoryUntil + size);
+  a.currents.ue = a.potentials + size;
+  a.currents.ui = a.currents.ue + size;
+  a.currents.up = a.currents.ui + size;
+  a.currents.charge = a.currents.up + size;
+  copyState(global, a);
+  simulateSteps<true>(a, a.currents.charge + 3 * a.currents.delay * size);
+  copyState(a, global);
 }
 
 template <typename Real>

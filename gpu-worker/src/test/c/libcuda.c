@@ -7,6 +7,7 @@
 // CUDA_INIT_ERROR and CUDA_LOAD_ERROR are the errors with which the start of the driver and the loading of kernels fail.
 // As with NVIDIA's driver, a module has one function for each name. Its limit of dynamic shared memory is the value that was set last,
 // and a launch above it fails.
+// A copy from or to the host happens only when its stream is queried. A kernel "stream" writes the number of its stream to an address.
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 
 typedef unsigned long long address;
 typedef struct Function { char *name; int shared_limit; struct Function *next; } Function;
+typedef struct { int number; void *target; const void *source; size_t bytes; } Stream;
 typedef struct { char *text; Function *functions; } Module;
 
 static int number(const char *name, int otherwise) {
@@ -48,10 +50,32 @@ int cuDeviceGetAttribute(int *value, int attribute, int device) {
 }
 int cuCtxCreate_v2(void **context, unsigned flags, int device) { WORKS; *context = (void *)(size_t)(device + 1); return 0; }
 int cuCtxSetCurrent(void *context) { WORKS; return context ? 0 : 201; }
-int cuCtxSynchronize(void) { WORKS; return 0; }
 int cuCtxDestroy_v2(void *context) { return 0; }
 static int started;
-int cuStreamQuery(void *stream) { WORKS; return started && getenv("CUDA_HANGS") ? 600 : 0; }
+int cuStreamCreate(Stream **stream, unsigned flags) {
+  static int count;
+  WORKS;
+  *stream = calloc(1, sizeof(Stream));
+  (*stream)->number = ++count;
+  return flags == 1 ? 0 : 1;
+}
+static Stream *resolve(Stream *stream) {
+  static Stream standard;
+  return stream ? stream : &standard;
+}
+static int queue_copy(Stream *stream, void *target, const void *source, size_t bytes) {
+  stream = resolve(stream);
+  if (stream->bytes) return 1;
+  *stream = (Stream){stream->number, target, source, bytes};
+  return 0;
+}
+int cuStreamQuery(Stream *stream) {
+  WORKS;
+  stream = resolve(stream);
+  if (stream->bytes) memcpy(stream->target, stream->source, stream->bytes);
+  stream->bytes = 0;
+  return started && getenv("CUDA_HANGS") ? 600 : 0;
+}
 int cuMemGetInfo_v2(size_t *free, size_t *total) { WORKS; *free = 1 << 30; *total = 1 << 30; return 0; }
 int cuMemAlloc_v2(address *result, size_t bytes) {
   WORKS;
@@ -62,8 +86,14 @@ int cuMemAlloc_v2(address *result, size_t bytes) {
 int cuMemFree_v2(address memory) { WORKS; free((void *)memory); return 0; }
 int cuMemHostAlloc(void **result, size_t bytes, unsigned flags) { WORKS; *result = malloc(bytes); return flags & 2 ? 0 : 1; }
 int cuMemHostGetDevicePointer_v2(address *result, void *host, unsigned flags) { WORKS; *result = (address)host; return 0; }
-int cuMemcpyHtoD_v2(address target, const void *source, size_t bytes) { WORKS; memcpy((void *)target, source, bytes); return 0; }
-int cuMemcpyDtoH_v2(void *target, address source, size_t bytes) { WORKS; memcpy(target, (void *)source, bytes); return 0; }
+int cuMemcpyHtoDAsync_v2(address target, const void *source, size_t bytes, Stream *stream) {
+  WORKS;
+  return queue_copy(stream, (void *)target, source, bytes);
+}
+int cuMemcpyDtoHAsync_v2(void *target, address source, size_t bytes, Stream *stream) {
+  WORKS;
+  return queue_copy(stream, target, (void *)source, bytes);
+}
 int cuMemcpyDtoDAsync_v2(address target, address source, size_t bytes, void *stream) {
   WORKS;
   memcpy((void *)target, (void *)source, bytes);
@@ -107,11 +137,12 @@ int cuFuncSetAttribute(Function *function, int attribute, int value) {
   return 0;
 }
 
-static int launch(Function *function, int blocks, int threads, int shared, int cooperative, void **parameters) {
+static int launch(Function *function, int blocks, int threads, int shared, int cooperative, Stream *stream, void **parameters) {
   const char *kernel = function->name;
   if (broken(kernel)) return 719;
   if (shared > function->shared_limit) return 1;
   started = 1;
+  if (!strcmp(kernel, "stream")) **(int **)parameters[0] = resolve(stream)->number;
   if (!strncmp(kernel, "echo_", 5)) {
     size_t bytes = atoi(kernel + 5);
     char *target = *(char **)parameters[0];
@@ -123,9 +154,9 @@ static int launch(Function *function, int blocks, int threads, int shared, int c
 }
 int cuLaunchKernel(void *function, unsigned x, unsigned y, unsigned z, unsigned threads, unsigned ty, unsigned tz, unsigned shared, void *stream,
                    void **parameters, void **extra) {
-  return launch(function, x, threads, shared, 0, parameters);
+  return launch(function, x, threads, shared, 0, stream, parameters);
 }
 int cuLaunchCooperativeKernel(void *function, unsigned x, unsigned y, unsigned z, unsigned threads, unsigned ty, unsigned tz, unsigned shared,
                               void *stream, void **parameters) {
-  return launch(function, x, threads, shared, 1, parameters);
+  return launch(function, x, threads, shared, 1, stream, parameters);
 }

@@ -82,7 +82,8 @@ class DevicesCommandIT {
   @Test
   @Tag("slow")
   void shouldFailIfAKernelFails() throws IOException, InterruptedException {
-    assertThat(fail(Map.of("CUDA_FAILS", "steps_lif_f32"), "--backend", "gpu")).anyMatch(line -> line.contains("CUDA_ERROR_LAUNCH_FAILED"))
+    assertThat(fail(Map.of("CUDA_FAILS", "steps_lif_alone_f32"), "--backend", "gpu"))
+        .anyMatch(line -> line.contains("CUDA_ERROR_LAUNCH_FAILED"))
         .contains("entrain: check failed: gpu 0 did not complete it");
   }
 }

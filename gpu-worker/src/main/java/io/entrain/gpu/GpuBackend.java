@@ -16,6 +16,7 @@ import io.entrain.gpu.driver.Devices;
 import io.entrain.gpu.driver.GpuDriver;
 import io.entrain.gpu.kernel.Device;
 import io.entrain.gpu.kernel.SharedDevice;
+import io.entrain.gpu.layout.Blocks;
 import io.entrain.gpu.layout.EquationLayout;
 import io.entrain.gpu.layout.MemoryPlan;
 import io.entrain.gpu.shard.DevicePartitionFactory;
@@ -41,6 +42,9 @@ public final class GpuBackend implements Backend {
 
   /** For plans on machines without a GPU. The memory that a network needs hardly depends on the device. */
   private static final DeviceFacts USUAL = new DeviceFacts("GPU", 80L << GIBIBYTE_SHIFT, 132, 227 << 10, 90, false);
+
+  /** The queues between host and device, among which CUDA divides its streams. The launcher asks for this number, which is the highest. */
+  private static final int QUEUES = 32;
 
   private final List<SharedDevice> devices;
   private final List<DeviceFacts> facts;
@@ -181,6 +185,12 @@ public final class GpuBackend implements Backend {
   @Override
   public double latencySeconds(NetworkSize network, boolean acrossNodes) {
     return latency.seconds(network, acrossNodes);
+  }
+
+  @Override
+  public int concurrentNetworks(NetworkSize network) {
+    DeviceFacts device = facts.isEmpty() ? USUAL : facts.getFirst();
+    return Math.clamp(device.multiprocessors() / Blocks.of(network.neurons(), network.config(), device).count(), 1, QUEUES);
   }
 
   @Override

@@ -136,7 +136,7 @@ class FitOnGpuIT {
       for (int number = 0; number < count; number++) {
         PtxDriver driver = machine.driver(number);
         String place = "%s on GPU %d of %d".formatted(name, number, count);
-        assertThat(driver.work()).as(place).containsKey("steps_lif_f32").doesNotContainKey("gain_f32");
+        assertThat(driver.work()).as(place).containsKey("steps_lif_alone_f32").doesNotContainKey("gain_f32");
         assertThat((double) driver.waits() / steps).as("waits of " + place).isPositive().isLessThan(MAX_WAITS_PER_STEP);
         assertThat((double) driver.copies() / steps).as("copies of " + place).isLessThan(MAX_COPIES_PER_STEP);
       }
@@ -159,7 +159,7 @@ class FitOnGpuIT {
       @Override
       public void advanced(String phase, long done, long total) {
         if (done == 1 || done == total) {
-          Work steps = gpus.driver(0).work().get("steps_lif_f32");
+          Work steps = gpus.driver(0).work().get("steps_lif_alone_f32");
           simulated.computeIfAbsent(phase, _ -> new HashSet<>()).add(steps);
         }
       }
@@ -199,7 +199,7 @@ class FitOnGpuIT {
     Path network = folder.resolve("gpu");
     FitJob.Result local = FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
     FitJob.Result onGpu = FitJob.run(FitRequest.of(network, recording, spec), withGpus(JobListener.NONE));
-    assertThat(gpus.driver(0).work()).containsKey("steps_lif_f32");
+    assertThat(gpus.driver(0).work()).containsKey("steps_lif_alone_f32");
     assertThat(onGpu.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
     assertThat(digests(network)).isEqualTo(digests(expected));
     assertThat(onGpu.evaluation().orElseThrow().ablation()).isPresent().isEqualTo(local.evaluation().orElseThrow().ablation());

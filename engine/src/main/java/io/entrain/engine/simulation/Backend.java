@@ -101,6 +101,11 @@ public interface Backend {
     return 0;
   }
 
+  /** The number of such networks whose {@linkplain #latencySeconds waiting} overlaps on one device. The device need not exist. */
+  default int concurrentNetworks(NetworkSize network) {
+    return 1;
+  }
+
   /**
    * Measures how fast this backend copies arrays in the memory of its networks.
    *

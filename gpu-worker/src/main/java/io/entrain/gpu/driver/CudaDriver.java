@@ -3,13 +3,14 @@ package io.entrain.gpu.driver;
 import java.lang.foreign.MemorySegment;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** A GPU of NVIDIA, by the functions of its driver. Everything runs in the default stream, and so in the order of the calls. */
+/** A stream of a GPU of NVIDIA, by the functions of its driver. */
 final class CudaDriver implements GpuDriver {
   /** Copies between the device and the heap of the JVM go through memory that the device can reach. */
-  private static final long STAGING_BYTES = 4 << 20;
+  private static final long STAGING_BYTES = 1 << 20;
 
   /**
    * Errors after which "the process must be terminated and relaunched" to use CUDA again, according to {@code cuda.h}: accesses and
@@ -17,27 +18,60 @@ final class CudaDriver implements GpuDriver {
    */
   private static final Set<Integer> ENDING_CUDA = Set.of(226, 700, 702, 714, 715, 716, 717, 718, 719, 721, 810, 911);
 
-  /** For so long, a waiting thread asks the driver again at once; then it pauses in between. */
+  /** For so long, a thread that waits alone asks the driver again at once; then it pauses in between. */
   private static final long ACTIVE_NANOS = 1_000_000;
 
-  private static final long PAUSE_NANOS = 20_000;
+  /** A pause is a small part of the time waited so far, so that many waiting threads leave the driver to those that launch kernels. */
+  private static final int PAUSE_DIVISOR = 16;
+
+  private static final long MIN_PAUSE_NANOS = 20_000;
+  private static final long MAX_PAUSE_NANOS = 1_000_000;
 
   private final Devices.Device device;
   private final DriverLibrary library;
-  private final long context;
+  private final Context context;
+  private final long stream;
   private final MappedBuffer staging;
-  private boolean closed;
 
-  /** Set when a kernel has not ended in time: later calls fail at once. */
-  private @Nullable GpuException hanging;
+  /** What the streams of a device share. */
+  private static final class Context {
+    final long handle;
+    final AtomicInteger waitingThreads = new AtomicInteger();
+    volatile boolean closed;
 
+    /** Set when a kernel has not ended in time: later calls fail at once. */
+    volatile @Nullable GpuException hanging;
+
+    Context(Devices.Device device) {
+      long[] created = new long[1];
+      check(device.library(), device.library().createContext(created, device.handle()), device.facts().name() + " cannot be opened");
+      handle = created[0];
+    }
+  }
+
+  /** Opens a device, with its default stream. */
   CudaDriver(Devices.Device device) {
+    this(device, new Context(device), DriverLibrary.DEFAULT_STREAM);
+  }
+
+  private CudaDriver(Devices.Device device, Context context, long stream) {
     this.device = device;
+    this.context = context;
+    this.stream = stream;
     library = device.library();
-    long[] handle = new long[1];
-    check(library.createContext(handle, device.handle()), device.facts().name() + " cannot be opened");
-    context = handle[0];
     staging = allocateMapped(STAGING_BYTES);
+  }
+
+  @Override
+  public GpuDriver newStream() {
+    enter();
+    long[] created = new long[1];
+    check(library.createStream(created), "the GPU gives no further stream");
+    return new CudaDriver(device, context, created[0]);
+  }
+
+  long stream() {
+    return stream;
   }
 
   DriverLibrary library() {
@@ -95,7 +129,7 @@ final class CudaDriver implements GpuDriver {
 
   @Override
   public void free(DeviceBuffer buffer) {
-    if (!closed && buffer.address() != 0) {
+    if (!context.closed && buffer.address() != 0) {
       awaitKernels();
       check(library.release(buffer.address()), "memory of the GPU cannot be released");
     }
@@ -105,7 +139,8 @@ final class CudaDriver implements GpuDriver {
   public void write(MemorySegment source, long address) {
     awaitKernels();
     if (source.isNative()) {
-      check(library.copyToDevice(address, source.address(), source.byteSize()), "a copy to the GPU failed");
+      check(library.copyToDevice(address, source.address(), source.byteSize(), stream), "a copy to the GPU failed");
+      awaitKernels();
       return;
     }
     for (long at = 0; at < source.byteSize(); at += STAGING_BYTES) {
@@ -118,7 +153,8 @@ final class CudaDriver implements GpuDriver {
   public void read(long address, MemorySegment target) {
     awaitKernels();
     if (target.isNative()) {
-      check(library.copyToHost(target.address(), address, target.byteSize()), "a copy from the GPU failed");
+      check(library.copyToHost(target.address(), address, target.byteSize(), stream), "a copy from the GPU failed");
+      awaitKernels();
       return;
     }
     for (long at = 0; at < target.byteSize(); at += STAGING_BYTES) {
@@ -131,13 +167,13 @@ final class CudaDriver implements GpuDriver {
   @Override
   public void copy(long source, long target, long bytes) {
     enter();
-    check(library.copy(target, source, bytes), "a copy within the GPU failed");
+    check(library.copy(target, source, bytes, stream), "a copy within the GPU failed");
   }
 
   @Override
   public void fill(long address, int value, long words) {
     enter();
-    check(library.fill(address, value, words), "memory of the GPU cannot be filled");
+    check(library.fill(address, value, words, stream), "memory of the GPU cannot be filled");
   }
 
   @Override
@@ -149,7 +185,7 @@ final class CudaDriver implements GpuDriver {
   @Override
   public boolean busy() {
     enter();
-    int result = library.query();
+    int result = library.query(stream);
     if (result != DriverLibrary.NOT_READY) {
       check(result, "a kernel failed");
     }
@@ -159,48 +195,56 @@ final class CudaDriver implements GpuDriver {
   @Override
   public void synchronise() {
     awaitKernels();
-    check(library.synchronise(), "a kernel failed");
   }
 
-  /** Waits until all kernels have ended, because functions of CUDA that wait for them do so without a limit. */
+  /** Waits until all work of the stream has ended, because functions of CUDA that wait for it do so without a limit. */
   private void awaitKernels() {
     long start = System.nanoTime();
-    while (busy()) {
-      long waited = System.nanoTime() - start;
-      if (waited > TIMEOUT.toNanos()) {
-        hanging =
-            new GpuException(
-                "%s does not answer: a kernel has been running for %d s".formatted(
-                    device.facts().name(), TimeUnit.NANOSECONDS.toSeconds(waited)));
-        throw hanging;
-      } else if (waited > ACTIVE_NANOS) {
-        LockSupport.parkNanos(PAUSE_NANOS);
-      } else {
-        Thread.onSpinWait();
+    context.waitingThreads.incrementAndGet();
+    try {
+      while (busy()) {
+        pause(System.nanoTime() - start);
       }
+    } finally {
+      context.waitingThreads.decrementAndGet();
+    }
+  }
+
+  private void pause(long waitedNanos) {
+    if (waitedNanos > TIMEOUT.toNanos()) {
+      GpuException hanging = new GpuException(
+          "%s does not answer: a kernel has been running for %d s".formatted(
+              device.facts().name(), TimeUnit.NANOSECONDS.toSeconds(waitedNanos)));
+      context.hanging = hanging;
+      throw hanging;
+    } else if (waitedNanos > ACTIVE_NANOS || context.waitingThreads.get() > 1) {
+      LockSupport.parkNanos(Math.clamp(waitedNanos / PAUSE_DIVISOR, MIN_PAUSE_NANOS, MAX_PAUSE_NANOS));
+    } else {
+      Thread.onSpinWait();
     }
   }
 
   @Override
   public void close() {
-    if (!closed) {
-      closed = true;
-      // Releases all memory too. A device that has failed cannot say more than it has said before.
-      if (hanging == null) {
-        library.destroyContext(context);
+    if (!context.closed) {
+      context.closed = true;
+      // Releases all memory and streams too. A device that has failed cannot say more than it has said before.
+      if (context.hanging == null) {
+        library.destroyContext(context.handle);
       }
     }
   }
 
   /** Makes this device the one that the following calls of this thread mean. */
   void enter() {
-    if (closed) {
+    if (context.closed) {
       throw new IllegalStateException("the GPU is closed");
     }
+    GpuException hanging = context.hanging;
     if (hanging != null) {
       throw new GpuException(String.valueOf(hanging.getMessage()), hanging);
     }
-    check(library.enter(context), "the GPU cannot be used");
+    check(library.enter(context.handle), "the GPU cannot be used");
   }
 
   void check(int result, String message) {

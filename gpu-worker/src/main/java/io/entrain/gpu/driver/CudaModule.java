@@ -26,7 +26,7 @@ final class CudaModule implements KernelModule {
     driver.enter();
     long[] function = new long[1];
     driver.check(library.kernel(function, module, name), "there is no kernel " + name);
-    return new CudaKernel(name, function[0]);
+    return new CudaKernel(driver, name, function[0]);
   }
 
   @Override
@@ -35,24 +35,17 @@ final class CudaModule implements KernelModule {
     driver.check(library.unload(module), "kernels cannot be released");
   }
 
-  private final class CudaKernel implements Kernel {
-    private final String name;
-    private final long function;
-
-    CudaKernel(String name, long function) {
-      this.name = name;
-      this.function = function;
-    }
-
+  private record CudaKernel(CudaDriver driver, String name, long function) implements Kernel {
     @Override
-    public String name() {
-      return name;
+    public Kernel in(GpuDriver stream) {
+      return new CudaKernel((CudaDriver) stream, name, function);
     }
 
     @Override
     public void permitSharedBytes(int bytes) {
       driver.enter();
-      driver.check(library.permitSharedBytes(function, bytes), "kernel " + name + " gets no " + bytes + " bytes of shared memory");
+      int result = driver.library().permitSharedBytes(function, bytes);
+      driver.check(result, "kernel " + name + " gets no " + bytes + " bytes of shared memory");
     }
 
     @Override
@@ -60,7 +53,7 @@ final class CudaModule implements KernelModule {
       driver.enter();
       int result;
       try {
-        result = library.launch(function, launch, arguments.structure().address());
+        result = driver.library().launch(function, launch, arguments.structure().address(), driver.stream());
       } finally {
         Reference.reachabilityFence(arguments);
       }

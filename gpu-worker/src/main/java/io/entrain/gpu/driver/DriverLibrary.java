@@ -2,13 +2,20 @@ package io.entrain.gpu.driver;
 
 /**
  * The functions of NVIDIA's driver that Entrain calls. Each returns an error code of CUDA; zero is success. Addresses and handles are
- * numbers. A result is written to the first element of an array. Everything runs in the default stream of the current context.
+ * numbers. A result is written to the first element of an array. Copies, fills and launches are only queued, in a stream of the current
+ * context.
  */
 interface DriverLibrary {
   int SUCCESS = 0;
   int OUT_OF_MEMORY = 2;
   int NO_DEVICE = 100;
   int NOT_READY = 600;
+
+  /** The stream that every context has. */
+  long DEFAULT_STREAM = 0;
+
+  /** Flag of a stream: it does not wait for the default stream. */
+  int NON_BLOCKING = 1;
 
   /** Flags and attributes, as {@code cuda.h} numbers them. */
   int MULTIPROCESSORS = 16;
@@ -58,10 +65,10 @@ interface DriverLibrary {
   /** Makes a context the one that the following calls of this thread mean. */
   int enter(long context);
 
-  int synchronise();
+  int createStream(long[] stream);
 
-  /** {@link #NOT_READY} while kernels are running. */
-  int query();
+  /** {@link #NOT_READY} while the stream has work that has not ended. */
+  int query(long stream);
 
   int free(long[] bytes);
 
@@ -75,13 +82,13 @@ interface DriverLibrary {
   /** The address at which kernels see memory of the host. */
   int mappedAddress(long[] address, long host);
 
-  int copyToDevice(long target, long source, long bytes);
+  int copyToDevice(long target, long source, long bytes, long stream);
 
-  int copyToHost(long target, long source, long bytes);
+  int copyToHost(long target, long source, long bytes, long stream);
 
-  int copy(long target, long source, long bytes);
+  int copy(long target, long source, long bytes, long stream);
 
-  int fill(long target, int value, long words);
+  int fill(long target, int value, long words, long stream);
 
   /**
    * Compiles kernels.
@@ -98,5 +105,5 @@ interface DriverLibrary {
   int permitSharedBytes(long kernel, int bytes);
 
   /** @param structure address of the only parameter of the kernel */
-  int launch(long kernel, Launch launch, long structure);
+  int launch(long kernel, Launch launch, long structure, long stream);
 }

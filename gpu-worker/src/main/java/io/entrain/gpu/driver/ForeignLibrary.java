@@ -124,13 +124,13 @@ final class ForeignLibrary implements DriverLibrary {
   }
 
   @Override
-  public int synchronise() {
-    return call("cuCtxSynchronize");
+  public int createStream(long[] stream) {
+    return result(stream, at -> call("cuStreamCreate", at, NON_BLOCKING));
   }
 
   @Override
-  public int query() {
-    return call("cuStreamQuery", 0);
+  public int query(long stream) {
+    return call("cuStreamQuery", stream);
   }
 
   @Override
@@ -159,23 +159,23 @@ final class ForeignLibrary implements DriverLibrary {
   }
 
   @Override
-  public int copyToDevice(long target, long source, long bytes) {
-    return call("cuMemcpyHtoD_v2", target, source, bytes);
+  public int copyToDevice(long target, long source, long bytes, long stream) {
+    return call("cuMemcpyHtoDAsync_v2", target, source, bytes, stream);
   }
 
   @Override
-  public int copyToHost(long target, long source, long bytes) {
-    return call("cuMemcpyDtoH_v2", target, source, bytes);
+  public int copyToHost(long target, long source, long bytes, long stream) {
+    return call("cuMemcpyDtoHAsync_v2", target, source, bytes, stream);
   }
 
   @Override
-  public int copy(long target, long source, long bytes) {
-    return call("cuMemcpyDtoDAsync_v2", target, source, bytes, 0);
+  public int copy(long target, long source, long bytes, long stream) {
+    return call("cuMemcpyDtoDAsync_v2", target, source, bytes, stream);
   }
 
   @Override
-  public int fill(long target, int value, long words) {
-    return call("cuMemsetD32Async", target, value, words, 0);
+  public int fill(long target, int value, long words, long stream) {
+    return call("cuMemsetD32Async", target, value, words, stream);
   }
 
   @Override
@@ -210,13 +210,13 @@ final class ForeignLibrary implements DriverLibrary {
   }
 
   @Override
-  public int launch(long kernel, Launch launch, long structure) {
+  public int launch(long kernel, Launch launch, long structure, long stream) {
     try (Arena arena = Arena.ofConfined()) {
       long parameters = arena.allocateFrom(JAVA_LONG, structure).address();
       return launch.cooperative()
           ? call(
-              "cuLaunchCooperativeKernel", kernel, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), 0, parameters)
-          : call("cuLaunchKernel", kernel, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), 0, parameters, 0);
+              "cuLaunchCooperativeKernel", kernel, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), stream, parameters)
+          : call("cuLaunchKernel", kernel, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), stream, parameters, 0);
     }
   }
 }

@@ -4,8 +4,9 @@ import java.lang.foreign.MemorySegment;
 import java.time.Duration;
 
 /**
- * One device. Launches, fills and copies take effect in the order of the calls, whichever thread makes them; one thread at a time may call.
- * A kernel may still run when {@link Kernel#launch} returns. Copies wait for all kernels before them, so that what they read is complete.
+ * One stream of a device. Launches, fills and copies take effect in the order of the calls, whichever thread makes them; one thread at a
+ * time may call. A kernel may still run when {@link Kernel#launch} returns. Copies wait for all kernels before them in this stream, so that
+ * what they read is complete.
  *
  * <p> A kernel that fails is reported by a {@link GpuException} of a later call, at the latest by {@link #synchronise}. The device cannot
  * be used after that.
@@ -18,6 +19,12 @@ public interface GpuDriver extends AutoCloseable {
   Duration TIMEOUT = Duration.ofSeconds(Long.getLong("entrain.gpu.timeout", 120));
 
   DeviceFacts facts();
+
+  /**
+   * Opens another stream of this device, whose work runs beside that of the others, in no order. It has the same memory and kernels, and
+   * another thread may call it meanwhile. It lives as long as the first stream, and is not closed by itself.
+   */
+  GpuDriver newStream();
 
   /** Bytes of device memory that can be allocated now, roughly. */
   long freeBytes();
@@ -84,7 +91,7 @@ public interface GpuDriver extends AutoCloseable {
   boolean busy();
 
   /**
-   * Waits until everything is done.
+   * Waits until all work of this stream is done.
    *
    * @throws GpuException if a kernel has failed
    */

@@ -5,7 +5,6 @@ import static jcuda.driver.CUjit_option.CU_JIT_ERROR_LOG_BUFFER_SIZE_BYTES;
 import static jcuda.driver.JCudaDriver.cuCtxCreate;
 import static jcuda.driver.JCudaDriver.cuCtxDestroy;
 import static jcuda.driver.JCudaDriver.cuCtxSetCurrent;
-import static jcuda.driver.JCudaDriver.cuCtxSynchronize;
 import static jcuda.driver.JCudaDriver.cuDeviceGet;
 import static jcuda.driver.JCudaDriver.cuDeviceGetAttribute;
 import static jcuda.driver.JCudaDriver.cuDeviceGetCount;
@@ -22,12 +21,13 @@ import static jcuda.driver.JCudaDriver.cuMemGetInfo;
 import static jcuda.driver.JCudaDriver.cuMemHostAlloc;
 import static jcuda.driver.JCudaDriver.cuMemHostGetDevicePointer;
 import static jcuda.driver.JCudaDriver.cuMemcpyDtoDAsync;
-import static jcuda.driver.JCudaDriver.cuMemcpyDtoH;
-import static jcuda.driver.JCudaDriver.cuMemcpyHtoD;
+import static jcuda.driver.JCudaDriver.cuMemcpyDtoHAsync;
+import static jcuda.driver.JCudaDriver.cuMemcpyHtoDAsync;
 import static jcuda.driver.JCudaDriver.cuMemsetD32Async;
 import static jcuda.driver.JCudaDriver.cuModuleGetFunction;
 import static jcuda.driver.JCudaDriver.cuModuleLoadDataJIT;
 import static jcuda.driver.JCudaDriver.cuModuleUnload;
+import static jcuda.driver.JCudaDriver.cuStreamCreate;
 import static jcuda.driver.JCudaDriver.cuStreamQuery;
 
 import java.lang.foreign.Arena;
@@ -49,9 +49,8 @@ import jcuda.driver.JITOptions;
 
 /** Calls the driver through JCuda. Its handles are objects; here, they have numbers. */
 final class JCudaLibrary implements DriverLibrary {
-  private static final CUstream STREAM = new CUstream();
-
-  private final List<NativePointerObject> handles = new CopyOnWriteArrayList<>();
+  /** The first handle is the default stream. */
+  private final List<NativePointerObject> handles = new CopyOnWriteArrayList<>(List.of(new CUstream()));
 
   private static final class DeviceAddress extends CUdeviceptr {
     DeviceAddress(long address) {
@@ -157,13 +156,13 @@ final class JCudaLibrary implements DriverLibrary {
   }
 
   @Override
-  public int synchronise() {
-    return cuCtxSynchronize();
+  public int createStream(long[] stream) {
+    return number(stream, new CUstream(), handle -> cuStreamCreate(handle, NON_BLOCKING));
   }
 
   @Override
-  public int query() {
-    return cuStreamQuery(STREAM);
+  public int query(long stream) {
+    return cuStreamQuery(handle(CUstream.class, stream));
   }
 
   @Override
@@ -195,23 +194,23 @@ final class JCudaLibrary implements DriverLibrary {
   }
 
   @Override
-  public int copyToDevice(long target, long source, long bytes) {
-    return cuMemcpyHtoD(new DeviceAddress(target), new HostAddress(source), bytes);
+  public int copyToDevice(long target, long source, long bytes, long stream) {
+    return cuMemcpyHtoDAsync(new DeviceAddress(target), new HostAddress(source), bytes, handle(CUstream.class, stream));
   }
 
   @Override
-  public int copyToHost(long target, long source, long bytes) {
-    return cuMemcpyDtoH(new HostAddress(target), new DeviceAddress(source), bytes);
+  public int copyToHost(long target, long source, long bytes, long stream) {
+    return cuMemcpyDtoHAsync(new HostAddress(target), new DeviceAddress(source), bytes, handle(CUstream.class, stream));
   }
 
   @Override
-  public int copy(long target, long source, long bytes) {
-    return cuMemcpyDtoDAsync(new DeviceAddress(target), new DeviceAddress(source), bytes, STREAM);
+  public int copy(long target, long source, long bytes, long stream) {
+    return cuMemcpyDtoDAsync(new DeviceAddress(target), new DeviceAddress(source), bytes, handle(CUstream.class, stream));
   }
 
   @Override
-  public int fill(long target, int value, long words) {
-    return cuMemsetD32Async(new DeviceAddress(target), value, words, STREAM);
+  public int fill(long target, int value, long words, long stream) {
+    return cuMemsetD32Async(new DeviceAddress(target), value, words, handle(CUstream.class, stream));
   }
 
   @Override
@@ -246,12 +245,13 @@ final class JCudaLibrary implements DriverLibrary {
   }
 
   @Override
-  public int launch(long kernel, Launch launch, long structure) {
+  public int launch(long kernel, Launch launch, long structure, long stream) {
     CUfunction function = handle(CUfunction.class, kernel);
+    CUstream queue = handle(CUstream.class, stream);
     Pointer parameters = Pointer.to(new HostAddress(structure));
     return launch.cooperative()
         ? cuLaunchCooperativeKernel(
-            function, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), STREAM, parameters)
-        : cuLaunchKernel(function, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), STREAM, parameters, null);
+            function, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), queue, parameters)
+        : cuLaunchKernel(function, launch.blocks(), 1, 1, launch.threads(), 1, 1, launch.sharedBytes(), queue, parameters, null);
   }
 }

@@ -8,6 +8,9 @@ public interface Kernel {
   /** The name in the source. */
   String name();
 
+  /** This kernel, for launches in another stream of its device. */
+  Kernel in(GpuDriver stream);
+
   /**
    * Lets the blocks of later launches use this much dynamic shared memory. A driver has one limit for each kernel of a module, however
    * often the kernel is looked up: the value that was set last, even if it is lower.
@@ -17,7 +20,7 @@ public interface Kernel {
   void permitSharedBytes(int bytes);
 
   /**
-   * Starts the kernel after all work before it. Returns at once.
+   * Starts the kernel after all work before it in its stream. Returns at once.
    *
    * @param arguments may be changed and used again afterwards
    * @throws GpuException if the device refuses the launch, for example because it needs more shared memory than is permitted

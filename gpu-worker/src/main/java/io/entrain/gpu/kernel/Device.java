@@ -23,7 +23,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 
 /**
- * A device with the kernels for networks in one precision. Arrays that it allocates have numbers of this precision, or integers.
+ * A stream of a device, with the kernels for networks in one precision. Arrays that it allocates have numbers of this precision, or
+ * integers. Only its own kernels may use them, because those of other streams run at the same time.
  *
  * <p>Arrays live until {@link #release}, or as long as somebody refers to them, as arrays of the heap do. If the memory does not suffice,
  * the garbage collector runs first. If it still does not, the arrays are released and all later work fails, so that other networks can use
@@ -34,6 +35,7 @@ public final class Device {
   private static final Cleaner CLEANER = Cleaner.create();
 
   private final SharedDevice shared;
+  private final DeviceStream stream;
   private final Precision precision;
 
   /** Memory of the arrays that exist. */
@@ -42,13 +44,21 @@ public final class Device {
   /** Why the arrays were released; empty as long as the memory has sufficed. */
   private final AtomicReference<DeviceFailedException> shortage;
 
-  /** @param precision precision of the state of the network */
+  /** For a network that runs beside others. {@code precision}: that of its state. */
   public Device(SharedDevice shared, Precision precision) {
-    this(shared, precision, new HashSet<>(), new AtomicReference<>());
+    this(shared, shared.nextStream(), precision, new HashSet<>(), new AtomicReference<>());
   }
 
-  private Device(SharedDevice shared, Precision precision, Set<DeviceBuffer> arrays, AtomicReference<DeviceFailedException> shortage) {
+  /** For a network whose kernels wait for other devices. The kernels of all such networks run in the order of their launches. */
+  public static Device withPeers(SharedDevice shared, Precision precision) {
+    return new Device(shared, shared.commonStream(), precision, new HashSet<>(), new AtomicReference<>());
+  }
+
+  private Device(
+      SharedDevice shared, DeviceStream stream, Precision precision, Set<DeviceBuffer> arrays,
+      AtomicReference<DeviceFailedException> shortage) {
     this.shared = shared;
+    this.stream = stream;
     this.precision = precision;
     this.arrays = arrays;
     this.shortage = shortage;
@@ -81,10 +91,10 @@ public final class Device {
 
   /** Runs work on the device, see {@link SharedDevice#call}. */
   public <T> T call(Supplier<T> work) {
-    synchronized (shared) {
+    synchronized (stream) {
       requireArrays();
       try {
-        return shared.call(work);
+        return shared.call(stream, work);
       } catch (DeviceFailedException e) {
         if (e.isOutOfMemory()) {
           shortage.set(e);
@@ -104,12 +114,12 @@ public final class Device {
   }
 
   public DeviceFacts facts() {
-    return shared.driver().facts();
+    return stream.driver().facts();
   }
 
   /** Waits until all kernels have ended. */
   public void synchronise() {
-    shared.driver().synchronise();
+    stream.driver().synchronise();
   }
 
   public Precision precision() {
@@ -118,7 +128,7 @@ public final class Device {
 
   /** The same device for numbers in another precision. */
   public Device in(Precision other) {
-    return other == precision ? this : new Device(shared, other, arrays, shortage);
+    return other == precision ? this : new Device(shared, stream, other, arrays, shortage);
   }
 
   public int realBytes() {
@@ -133,7 +143,7 @@ public final class Device {
     return shared.kernel(name + switch (precision) {
       case FLOAT32 -> "_f32";
       case FLOAT64 -> "_f64";
-    });
+    }).in(stream.driver());
   }
 
   /** Allocates an array of zeros. */
@@ -192,7 +202,7 @@ public final class Device {
 
   /** Whether this many bytes can be allocated now. */
   public boolean hasRoomFor(long bytes) {
-    return bytes <= shared.driver().freeBytes();
+    return shared.hasRoomFor(stream, bytes);
   }
 
   private DeviceBuffer allocateZeros(long bytes) {
@@ -202,23 +212,22 @@ public final class Device {
   }
 
   private DeviceBuffer allocate(long bytes) {
-    GpuDriver driver = shared.driver();
-    shared.collectGarbage(bytes);
+    GpuDriver driver = stream.driver();
+    shared.collectGarbage(stream, bytes);
     requireArrays();
     DeviceBuffer memory = driver.allocate(bytes);
     DeviceBuffer handle = new DeviceBuffer(driver, memory.address(), memory.bytes());
     arrays.add(memory);
-    CLEANER.register(handle, release(shared, arrays, memory));
+    CLEANER.register(handle, release(shared, stream, arrays, memory));
     return handle;
   }
 
   /** Returns what the cleaner does when the handle of some memory is no longer reachable. */
-  private static Runnable release(SharedDevice shared, Set<DeviceBuffer> arrays, DeviceBuffer memory) {
+  private static Runnable release(SharedDevice shared, DeviceStream stream, Set<DeviceBuffer> arrays, DeviceBuffer memory) {
     return () -> {
-      synchronized (shared) {
+      synchronized (stream) {
         if (arrays.remove(memory)) {
-          memory.close();
-          shared.notifyAll();
+          shared.free(stream, List.of(memory));
         }
       }
     };
@@ -226,14 +235,9 @@ public final class Device {
 
   /** Releases all arrays that were allocated here, or by {@link #in} another precision. If the device has failed, they stay there. */
   public void release() {
-    synchronized (shared) {
-      try {
-        shared.run(() -> arrays.forEach(DeviceBuffer::close));
-      } catch (DeviceFailedException _) {
-        // Whoever uses the device next is told.
-      }
+    synchronized (stream) {
+      shared.free(stream, arrays);
       arrays.clear();
-      shared.notifyAll();
     }
   }
 
@@ -244,17 +248,21 @@ public final class Device {
    * @param users all devices whose kernels use it
    */
   public MappedBuffer mapped(long bytes, List<SharedDevice> users) {
-    MappedBuffer memory = shared.takeMapped(bytes);
+    MappedBuffer memory = shared.takeMapped(stream, bytes);
     MappedBuffer handle = new MappedBuffer(memory.memory(), memory.address());
-    CLEANER.register(handle, recycle(shared, memory, List.copyOf(users)));
+    CLEANER.register(handle, recycle(shared, stream, memory, List.copyOf(users)));
     return handle;
   }
 
-  private static Runnable recycle(SharedDevice owner, MappedBuffer memory, List<SharedDevice> users) {
+  private static Runnable recycle(SharedDevice owner, DeviceStream own, MappedBuffer memory, List<SharedDevice> users) {
     return () -> {
       for (SharedDevice user : users) {
+        DeviceStream stream = user == owner ? own : user.commonStream();
         try {
-          user.run(() -> user.driver().synchronise());
+          user.call(stream, () -> {
+            stream.driver().synchronise();
+            return true;
+          });
         } catch (DeviceFailedException e) {
           return; // It may still use the memory.
         }
@@ -265,7 +273,7 @@ public final class Device {
 
   /** The address at which kernels of this device see mapped memory, which another device may have allocated. */
   public long address(MappedBuffer buffer) {
-    return shared.driver().address(buffer);
+    return stream.driver().address(buffer);
   }
 
   /** Copies numbers, which must have the precision of the device, to an array from index {@code at} on. */

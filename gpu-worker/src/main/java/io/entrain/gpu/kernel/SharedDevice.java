@@ -8,17 +8,24 @@ import io.entrain.gpu.driver.Kernel;
 import io.entrain.gpu.driver.MappedBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A device that all networks of this process share, one thread at a time. It is opened when it is first used. Once it has failed, every
- * later use fails too; what is in its memory stays there until the process ends. Lack of memory fails only the call that needs it.
+ * A device that all networks of this process share, side by side in {@link DeviceStream}s. It is opened when it is first used. Once it has
+ * failed, every later use fails too; what is in its memory stays there until the process ends. Lack of memory fails only the call that
+ * needs it. A thread that holds the monitor of this device never waits for that of a stream.
  */
 public final class SharedDevice {
   /** Bytes that are copied to measure the speed, and how often. */
@@ -31,6 +38,9 @@ public final class SharedDevice {
 
   private static final int WAIT_MS = 200;
 
+  /** More networks than this share streams. */
+  private static final int MAX_STREAMS = 128;
+
   private static final String SMALL_KERNEL = "digest_f32";
 
   private final String name;
@@ -41,6 +51,15 @@ public final class SharedDevice {
 
   /** Mapped memory that no network uses any more. It cannot be freed, see {@link GpuDriver#allocateMapped}. */
   private final List<MappedBuffer> unusedMapped = new ArrayList<>();
+
+  /** The stream of the networks that are divided among devices, and of work that belongs to no network. */
+  private final DeviceStream common = new DeviceStream(this::open);
+
+  private final List<DeviceStream> streams = new CopyOnWriteArrayList<>();
+  private final AtomicLong clock = new AtomicLong();
+
+  /** Arrays that no kernel uses any more. To free one, the driver may wait for the kernels of all streams, and stop them meanwhile. */
+  private final Queue<DeviceBuffer> retired = new ConcurrentLinkedQueue<>();
 
   private @Nullable GpuDriver driver;
   private volatile @Nullable GpuException failure;
@@ -66,12 +85,17 @@ public final class SharedDevice {
   }
 
   /**
-   * Uses the device while no other thread does.
+   * Uses the common stream of the device while no other thread does.
    *
    * @throws DeviceFailedException if the device fails, has failed before, or has too little memory for the work
    */
   public <T> T call(Supplier<T> work) {
-    synchronized (this) {
+    return call(common, work);
+  }
+
+  <T> T call(DeviceStream stream, Supplier<T> work) {
+    return stream.call(() -> {
+      stream.usedAt(clock.incrementAndGet());
       GpuException before = failure;
       if (before != null) {
         throw failed(before);
@@ -81,6 +105,43 @@ public final class SharedDevice {
       } catch (GpuException e) {
         throw e.isOutOfMemory() ? DeviceFailedException.outOfMemory(name, String.valueOf(e.getMessage()), e) : failed(e);
       }
+    });
+  }
+
+  DeviceStream commonStream() {
+    return common;
+  }
+
+  /** A stream for a new network: a new one, or at last the one that was not used for the longest time. */
+  synchronized DeviceStream nextStream() {
+    if (streams.size() < MAX_STREAMS) {
+      streams.add(new DeviceStream(() -> open().newStream()));
+    }
+    DeviceStream next = Collections.min(streams, Comparator.comparing(DeviceStream::isInUse).thenComparingLong(DeviceStream::lastUse));
+    next.usedAt(clock.incrementAndGet());
+    return next;
+  }
+
+  /** Frees arrays of a stream after its kernels. While other streams work, this is put off until they have ended, or memory is short. */
+  void free(DeviceStream stream, Collection<DeviceBuffer> arrays) {
+    try {
+      call(stream, () -> {
+        stream.driver().synchronise();
+        retired.addAll(arrays);
+        if (streams.stream().noneMatch(other -> other != stream && other.isInUse())) {
+          freeRetired(stream);
+        }
+        stream.notifyAll();
+        return true;
+      });
+    } catch (DeviceFailedException _) {
+      // Whoever uses the device next is told.
+    }
+  }
+
+  private void freeRetired(DeviceStream stream) {
+    for (DeviceBuffer array = retired.poll(); array != null; array = retired.poll()) {
+      stream.driver().free(array);
     }
   }
 
@@ -101,17 +162,17 @@ public final class SharedDevice {
   public long freeBytes(long wanted) {
     return call(() -> {
       kernel(SMALL_KERNEL);
-      collectGarbage(wanted);
+      collectGarbage(common, wanted);
       return driver().freeBytes();
     });
   }
 
-  /** Collects garbage until so many bytes are free. Only for work that {@link #call} runs; other threads may run theirs meanwhile. */
-  synchronized void collectGarbage(long bytes) {
-    for (int run = 0; run < MAX_COLLECTIONS && bytes > driver().freeBytes() && bytes <= driver().facts().memoryBytes(); run++) {
+  /** Collects garbage until so many bytes are free. Only for work in this stream; other threads may run theirs in it meanwhile. */
+  void collectGarbage(DeviceStream stream, long bytes) {
+    for (int run = 0; !hasRoomFor(stream, bytes) && run < MAX_COLLECTIONS && bytes <= stream.driver().facts().memoryBytes(); run++) {
       System.gc();
       try {
-        wait(WAIT_MS);
+        stream.wait(WAIT_MS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return;
@@ -119,14 +180,27 @@ public final class SharedDevice {
     }
   }
 
-  /** Mapped memory of at least this size, filled with zeros: the smallest that is unused, or new. Only for work that {@link #call} runs. */
-  MappedBuffer takeMapped(long bytes) {
-    MappedBuffer buffer =
-        unusedMapped.stream().filter(unused -> unused.memory().byteSize() >= bytes)
-            .min(Comparator.comparingLong(unused -> unused.memory().byteSize())).orElseGet(() -> driver().allocateMapped(bytes));
-    unusedMapped.remove(buffer);
+  /** Whether so many bytes can be allocated now. Only for work in this stream. */
+  boolean hasRoomFor(DeviceStream stream, long bytes) {
+    if (bytes <= stream.driver().freeBytes()) {
+      return true;
+    }
+    freeRetired(stream);
+    return bytes <= stream.driver().freeBytes();
+  }
+
+  /** Mapped memory of at least this size, filled with zeros: the smallest that is unused, or new. Only for work in this stream. */
+  MappedBuffer takeMapped(DeviceStream stream, long bytes) {
+    MappedBuffer buffer = takeUnused(bytes).orElseGet(() -> stream.driver().allocateMapped(bytes));
     buffer.memory().fill((byte) 0);
     return buffer;
+  }
+
+  private synchronized Optional<MappedBuffer> takeUnused(long bytes) {
+    Optional<MappedBuffer> smallest = unusedMapped.stream().filter(unused -> unused.memory().byteSize() >= bytes)
+        .min(Comparator.comparingLong(unused -> unused.memory().byteSize()));
+    smallest.ifPresent(unusedMapped::remove);
+    return smallest;
   }
 
   /** Takes back memory of {@link #takeMapped} that neither the host nor a kernel uses any more. */
@@ -171,8 +245,12 @@ public final class SharedDevice {
     return cause != null && cause.endsCuda();
   }
 
-  /** The open device. Only for work that {@link #call} runs. */
-  GpuDriver driver() {
+  /** The common stream. Only for work that {@link #call} runs. */
+  private GpuDriver driver() {
+    return common.driver();
+  }
+
+  private synchronized GpuDriver open() {
     GpuDriver open = driver;
     if (open == null) {
       open = opener.get();
@@ -181,12 +259,12 @@ public final class SharedDevice {
     return open;
   }
 
-  /** Compiles a kernel, which all networks share. Only for work that {@link #call} runs. */
-  Kernel kernel(String kernelName) {
+  /** Compiles a kernel, which all networks share. Only for work in a stream. */
+  synchronized Kernel kernel(String kernelName) {
     return kernels.computeIfAbsent(kernelName, _ -> {
-      Kernel kernel = driver().load(Ptx.ofKernel(ptx, kernelName)).kernel(kernelName);
+      Kernel kernel = open().load(Ptx.ofKernel(ptx, kernelName)).kernel(kernelName);
       // The limit belongs to the kernel, so it must suit every network.
-      kernel.permitSharedBytes(driver().facts().sharedBytesPerBlock());
+      kernel.permitSharedBytes(open().facts().sharedBytesPerBlock());
       return kernel;
     });
   }

@@ -64,7 +64,7 @@ public final class MemoryPlan {
     lanes = padded(lists);
     triangles = TriangleLayout.suits(config.numerics(), lists, size.plasticInputs()) ? lists : 0;
     real = config.numerics().state().bytes();
-    blocks = Blocks.of((int) neurons, facts.multiprocessors()).count();
+    blocks = Blocks.of((int) neurons, config, facts).count();
   }
 
   /**

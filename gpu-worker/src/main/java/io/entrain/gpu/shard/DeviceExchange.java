@@ -7,6 +7,7 @@ import io.entrain.gpu.driver.GpuException;
 import io.entrain.gpu.driver.KernelArguments;
 import io.entrain.gpu.driver.MappedBuffer;
 import io.entrain.gpu.kernel.Device;
+import io.entrain.gpu.layout.Blocks;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -70,8 +71,10 @@ final class DeviceExchange {
   }
 
   /** Adds the structure {@code Exchange} for a launch. */
-  void addTo(KernelArguments arguments) {
-    arrivedBlocks.fill(0);
+  void addTo(KernelArguments arguments, Blocks blocks) {
+    if (peers != null || blocks.count() > 1) {
+      arrivedBlocks.fill(0);
+    }
     arguments.pointer(arrivedBlocks).pointer(reason).int64(device.shared().waitLimit().toNanos());
     if (peers == null) {
       arguments.nullPointer().int32(0).int32(0);

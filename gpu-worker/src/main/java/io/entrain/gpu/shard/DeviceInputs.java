@@ -23,6 +23,7 @@ record DeviceInputs(
     PlasticLayout layout = new PlasticLayout(model.plasticSynapses(), range, sharing);
     DeviceWeights weights = new DeviceWeights(device, layout, model.plasticSynapses());
     SpikeTargets targets = new SpikeTargets(model, layout, blocks, presynaptic.count(), presynaptic::number);
-    return new DeviceInputs(presynaptic, layout, blocks, weights, new DeviceSynapses(device, targets, blocks, weights.buffer()));
+    DeviceSynapses synapses = new DeviceSynapses(device, targets, blocks, weights.buffer(), model.time().delaySteps());
+    return new DeviceInputs(presynaptic, layout, blocks, weights, synapses);
   }
 }

@@ -1,5 +1,6 @@
 package io.entrain.gpu.shard;
 
+import io.entrain.cell.EquationModel;
 import io.entrain.cell.NeuronConstants;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
@@ -37,6 +38,10 @@ final class DeviceNeurons {
   private final DeviceBuffer refractoryUntil;
   private final DeviceBuffer spikeCounts;
   private final DeviceExchange exchange;
+
+  /** Whether one block simulates the whole network, with the state in its shared memory. */
+  private final boolean alone;
+
   private final Kernel kernel;
   private final KernelArguments arguments = new KernelArguments();
   private TrialKind kind = TrialKind.INITIAL;
@@ -62,7 +67,8 @@ final class DeviceNeurons {
     potentialsBeforeReset = device.zeros(range.size());
     refractoryUntil = device.integers(range.size());
     spikeCounts = device.integers(range.size());
-    kernel = device.kernel("steps_" + cells.name());
+    alone = range.size() == model.neurons() && synapses.stateBytes() > 0 && !(constants.cell() instanceof EquationModel);
+    kernel = device.kernel("steps_" + cells.name() + (alone ? "_alone" : ""));
   }
 
   /** Resets the state to that before step 1. */
@@ -142,10 +148,11 @@ final class DeviceNeurons {
     fired.addTo(arguments);
     spikes.addTo(arguments);
     feedForward.addTo(arguments);
-    exchange.addTo(arguments);
+    exchange.addTo(arguments, blocks);
     arguments.pointer(potentials).pointer(refractoryUntil).pointer(spikeCounts).pointer(potentialsBeforeReset);
     arguments.int32(refractorySteps).int32(first).int32(last).int32(connected ? 1 : 0);
-    kernel.launch(new Launch(blocks.count(), blocks.threads(), synapses.sharedBytes(), connected && blocks.count() > 1), arguments);
+    int sharedBytes = synapses.sharedBytes() + (alone ? synapses.stateBytes() : 0);
+    kernel.launch(new Launch(blocks.count(), blocks.threads(), sharedBytes, connected && blocks.count() > 1), arguments);
   }
 
   /** Refuses the cells if their state has diverged in the steps so far. */

@@ -23,9 +23,9 @@ public final class DevicePartitionFactory implements PartitionFactory {
   private final BiFunction<Device, Integer, Blocks> blocks;
   private final InputPenalties penalties;
 
-  /** Divides the neurons of each partition among all multiprocessors of its device. */
+  /** Divides the neurons of each partition among the multiprocessors of its device, unless the network is small. */
   public DevicePartitionFactory(List<SharedDevice> devices, NetworkModel model) {
-    this(devices, model, (device, neurons) -> Blocks.of(neurons, device.facts().multiprocessors()));
+    this(devices, model, (device, neurons) -> Blocks.of(neurons, model, device.facts()));
   }
 
   /** As the other constructor, with another division of a number of neurons. */
@@ -38,7 +38,7 @@ public final class DevicePartitionFactory implements PartitionFactory {
 
   @Override
   public TrainablePartition forTraining(NeuronRange range, int index) {
-    Device device = device(index);
+    Device device = device(range, index);
     return device.call(() -> {
       DeviceInputs inputs = inputs(device, range, sharing());
       int[] sources = inputs.layout().sources(model.plasticSynapses(), inputs.presynaptic()::number, inputs.presynaptic().count());
@@ -54,8 +54,10 @@ public final class DevicePartitionFactory implements PartitionFactory {
   }
 
   /** The device for a partition, which then owns the arrays that are allocated there. */
-  private Device device(int index) {
-    return new Device(devices.get(index % devices.size()), model.numerics().state());
+  private Device device(NeuronRange range, int index) {
+    SharedDevice shared = devices.get(index % devices.size());
+    boolean hasPeers = devices.size() > 1 && range.size() < model.neurons();
+    return hasPeers ? Device.withPeers(shared, model.numerics().state()) : new Device(shared, model.numerics().state());
   }
 
   /** Which neurons can share a covariance, or the gain that replaces it. */
@@ -68,7 +70,7 @@ public final class DevicePartitionFactory implements PartitionFactory {
 
   @Override
   public Partition withoutLearning(NeuronRange range, int index) {
-    Device device = device(index);
+    Device device = device(range, index);
     return device.call(() -> new DevicePartition(device, model, inputs(device, range, Sharing.NONE)));
   }
 

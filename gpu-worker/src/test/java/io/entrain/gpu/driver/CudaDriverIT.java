@@ -55,6 +55,7 @@ final class CudaDriverIT {
         "kernel echo_32 cannot be started with Launch[blocks=1, threads=2000, sharedBytes=0, cooperative=false]: CUDA_ERROR_INVALID_VALUE",
         "kernel echo_32 cannot be started with Launch[blocks=3, threads=64, sharedBytes=100000, cooperative=false]: "
             + "CUDA_ERROR_INVALID_VALUE",
+        "stream 0", "stream 1", "stream 2",
         "out of memory: 1099511627776 bytes are needed, 1073741824 are free",
         "the driver refuses the kernels: ptxas error: no entry: CUDA_ERROR_INVALID_PTX",
         "there is no kernel other_8: CUDA_ERROR_NOT_FOUND");

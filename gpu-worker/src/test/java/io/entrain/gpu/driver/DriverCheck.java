@@ -3,6 +3,7 @@ package io.entrain.gpu.driver;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Arrays;
+import java.util.List;
 
 /** Uses the first device and prints what happens. {@link CudaDriverIT} runs it in a separate process. */
 final class DriverCheck {
@@ -29,6 +30,7 @@ final class DriverCheck {
       }
       copyEverywhere(gpu);
       launch(gpu);
+      launchInStreams(gpu);
       print(() -> gpu.allocate(1L << 40));
       print(() -> gpu.load("nothing"));
       print(() -> gpu.load(".entry echo_8").kernel("other_8"));
@@ -72,6 +74,20 @@ final class DriverCheck {
       print(() -> kernel.launch(Launch.of(1, 2000, 0), arguments));
       module.kernel("echo_32").permitSharedBytes(99_999);
       print(() -> kernel.launch(Launch.of(3, 64, 100_000), arguments));
+    }
+  }
+
+  private static void launchInStreams(GpuDriver gpu) {
+    Kernel kernel = gpu.load(".entry stream").kernel("stream");
+    List<GpuDriver> streams = List.of(gpu, gpu.newStream(), gpu.newStream());
+    for (GpuDriver stream : streams) {
+      try (DeviceBuffer buffer = stream.allocate(Integer.BYTES)) {
+        int[] number = {-1};
+        buffer.write(0, MemorySegment.ofArray(number));
+        kernel.in(stream).launch(new Launch(1, 32, 0, streams.indexOf(stream) == 2), new KernelArguments().pointer(buffer));
+        buffer.read(0, MemorySegment.ofArray(number));
+        System.out.println("stream " + number[0]);
+      }
     }
   }
 

@@ -78,7 +78,7 @@ public final class PtxDriver implements GpuDriver {
   }
 
   /** What each kernel has done so far, by its name. */
-  public Map<String, Work> work() {
+  public synchronized Map<String, Work> work() {
     await();
     return Map.copyOf(work);
   }
@@ -94,12 +94,12 @@ public final class PtxDriver implements GpuDriver {
   }
 
   /** How often the host has waited for a copy from or to the device. */
-  public int copies() {
+  public synchronized int copies() {
     return copies;
   }
 
   /** How often the host would have waited for the kernels of a real device, where fills and copies within the device do not wait. */
-  public int waits() {
+  public synchronized int waits() {
     return waits;
   }
 
@@ -108,13 +108,19 @@ public final class PtxDriver implements GpuDriver {
     return new DeviceFacts("PTX interpreter", memoryBytes, MULTIPROCESSORS, SHARED_BYTES, 90, watchdog);
   }
 
+  /** The work of all streams runs in the order of the calls, which is one of the orders that a device may choose. */
   @Override
-  public long freeBytes() {
+  public GpuDriver newStream() {
+    return this;
+  }
+
+  @Override
+  public synchronized long freeBytes() {
     return memory.free();
   }
 
   @Override
-  public DeviceBuffer allocate(long bytes) {
+  public synchronized DeviceBuffer allocate(long bytes) {
     synchronise();
     if (refusing) {
       refusals.incrementAndGet();
@@ -124,33 +130,33 @@ public final class PtxDriver implements GpuDriver {
   }
 
   @Override
-  public MappedBuffer allocateMapped(long bytes) {
+  public synchronized MappedBuffer allocateMapped(long bytes) {
     synchronise();
     MemorySegment host = Arena.ofAuto().allocate(bytes, Long.BYTES);
     return new MappedBuffer(host, memory.map(host));
   }
 
   @Override
-  public long address(MappedBuffer buffer) {
+  public synchronized long address(MappedBuffer buffer) {
     synchronise();
     return memory.map(buffer.memory());
   }
 
   @Override
-  public void free(DeviceBuffer buffer) {
+  public synchronized void free(DeviceBuffer buffer) {
     await();
     memory.release(buffer.address());
   }
 
   @Override
-  public void write(MemorySegment source, long address) {
+  public synchronized void write(MemorySegment source, long address) {
     synchronise();
     copies++;
     memory.find(address, source.byteSize()).write((int) DeviceMemory.offset(address), source);
   }
 
   @Override
-  public void read(long address, MemorySegment target) {
+  public synchronized void read(long address, MemorySegment target) {
     synchronise();
     copies++;
     Allocation allocation = memory.find(address, target.byteSize());
@@ -166,14 +172,14 @@ public final class PtxDriver implements GpuDriver {
   }
 
   @Override
-  public void copy(long source, long target, long bytes) {
+  public synchronized void copy(long source, long target, long bytes) {
     awaitSuccess();
     memory.find(source, bytes)
         .copyTo(memory.find(target, bytes), (int) DeviceMemory.offset(source), (int) DeviceMemory.offset(target), Math.toIntExact(bytes));
   }
 
   @Override
-  public void fill(long address, int value, long words) {
+  public synchronized void fill(long address, int value, long words) {
     awaitSuccess();
     memory.find(address, words * Integer.BYTES).fill((int) DeviceMemory.offset(address), Math.toIntExact(words), value);
   }
@@ -190,7 +196,7 @@ public final class PtxDriver implements GpuDriver {
   }
 
   @Override
-  public boolean busy() {
+  public synchronized boolean busy() {
     if (last != null && !last.isDone()) {
       return true;
     }
@@ -199,7 +205,7 @@ public final class PtxDriver implements GpuDriver {
   }
 
   @Override
-  public void synchronise() {
+  public synchronized void synchronise() {
     waits += launched ? 1 : 0;
     launched = false;
     awaitSuccess();
@@ -213,12 +219,12 @@ public final class PtxDriver implements GpuDriver {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     await();
     thread.shutdown();
   }
 
-  private void await() {
+  private synchronized void await() {
     if (last == null) {
       return;
     }
@@ -238,7 +244,7 @@ public final class PtxDriver implements GpuDriver {
     last = null;
   }
 
-  private void launch(Program program, int permittedBytes, Launch launch, KernelArguments arguments) {
+  private synchronized void launch(Program program, int permittedBytes, Launch launch, KernelArguments arguments) {
     if (failure != null) {
       throw failure;
     }
@@ -309,6 +315,11 @@ public final class PtxDriver implements GpuDriver {
     @Override
     public String name() {
       return program.name();
+    }
+
+    @Override
+    public Kernel in(GpuDriver stream) {
+      return this;
     }
 
     @Override

@@ -40,7 +40,8 @@ class FailingDriverIT {
   /** The start of the device, a step, an update of the weights, and copies to the host. {@link OtherHardwareIT} has a checkpoint. */
   private static final List<String> PLACES =
       List.of(
-          "cuCtxCreate_v2", "cuModuleLoadDataEx", "cuMemAlloc_v2", "steps_lif_f32", "gain_f32", "cuMemcpyDtoH_v2", "digest_f32");
+          "cuCtxCreate_v2", "cuModuleLoadDataEx", "cuMemAlloc_v2", "cuStreamCreate", "steps_lif_alone_f32", "gain_f32",
+          "cuMemcpyDtoHAsync_v2", "digest_f32");
 
   /** The processes run at the same time, because each waits for some seconds before it tries again. */
   @Test

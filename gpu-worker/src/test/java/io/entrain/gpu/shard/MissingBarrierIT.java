@@ -38,7 +38,7 @@ final class MissingBarrierIT {
   private static final int NEURONS_PER_BLOCK = 64;
 
   /** The kernels with barriers that these networks use; those for other networks have the same source. */
-  private static final Pattern KERNEL = Pattern.compile("\\.entry (steps_lif_f32|deliver_f32)\\(");
+  private static final Pattern KERNEL = Pattern.compile("\\.entry (steps_lif_f32|steps_lif_alone_f32|deliver_f32)\\(");
 
   private static final Pattern BARRIER = Pattern.compile("\\s*(bar\\.sync\\s.*|membar\\.(gl|sys));");
 
@@ -70,16 +70,17 @@ final class MissingBarrierIT {
   }
 
   private static boolean fails(String ptx) {
-    return fails(ptx, WHOLE, 1, 1) || fails(ptx, DIVIDED, 2, 1) || fails(ptx, WHOLE, 2, 2);
+    return fails(ptx, WHOLE, 1, 1, NEURONS_PER_BLOCK) || fails(ptx, WHOLE, 1, 1, WHOLE.model().neurons())
+        || fails(ptx, DIVIDED, 2, 1, NEURONS_PER_BLOCK) || fails(ptx, WHOLE, 2, 2, Blocks.WARP);
   }
 
   /** Whether the interpreter refuses kernels when they train a network. */
-  private static boolean fails(String ptx, RandomNetwork network, int partitions, int devices) {
+  private static boolean fails(String ptx, RandomNetwork network, int partitions, int devices, int neuronsPerBlock) {
     List<NeuronRange> ranges = new NeuronRange(0, network.model().neurons()).split(partitions);
     SharedDevice[] used =
         IntStream.range(0, devices).mapToObj(i -> TestBackend.device(i, new PtxDriver(i + 1), ptx)).toArray(SharedDevice[]::new);
     try {
-      LocalNetworkPart.forTraining(new TestBackend(devices == 1 ? NEURONS_PER_BLOCK : Blocks.WARP, used), network.model(), ranges, null)
+      LocalNetworkPart.forTraining(new TestBackend(neuronsPerBlock, used), network.model(), ranges, null)
           .run(TrialKind.TRAINING, network.inputs(0), TrialObserver.NONE);
       return false;
     } catch (DeviceFailedException e) {
