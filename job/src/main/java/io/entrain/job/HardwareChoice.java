@@ -32,8 +32,7 @@ record HardwareChoice(int gpus, String obstacle) {
     if (gpus == null) {
       return Backend.selected();
     }
-    Optional<Backend> offered =
-        Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
+    Optional<Backend> offered = offered(context);
     HardwareChoice choice = offered.map(backend -> ofGpus(backend, workload, gpus))
         .orElse(new HardwareChoice(0, "This installation does not support GPUs."));
     if (choice.gpus() > 0) {
@@ -43,6 +42,11 @@ record HardwareChoice(int gpus, String obstacle) {
     }
     context.listener().processorsUsed(choice.obstacle());
     return Backend.processors();
+  }
+
+  /** All GPUs that a job may choose from; empty if this installation does not support any. */
+  static Optional<Backend> offered(JobContext context) {
+    return Optional.ofNullable(context.devices()).or(() -> Backend.named(Backend.GPU).map(all -> all.using(all.devices().size())));
   }
 
   /**

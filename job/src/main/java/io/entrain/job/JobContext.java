@@ -59,9 +59,9 @@ public record JobContext(
     return gpus != null && gpus > 0;
   }
 
-  /** The same with one thread. */
-  public JobContext onOneThread() {
-    return new JobContext(1, gpus, trainer, listener, jobs, devices, otherNodes);
+  /** This context with another number of threads. */
+  public JobContext withThreads(int count) {
+    return new JobContext(count, gpus, trainer, listener, jobs, devices, otherNodes);
   }
 
   /** The context of each of this number of jobs that run side by side. */

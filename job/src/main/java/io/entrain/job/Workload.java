@@ -13,11 +13,12 @@ import java.util.Optional;
 /**
  * What a step of a job asks of the hardware, as far as the choice between processors and GPUs depends on it.
  *
- * @param threads those that would simulate: together if the network learns, and otherwise one trial each
+ * @param threads those that would simulate: together if the network learns, and otherwise one trial each. Less than 1 if there are
+ *     more networks than processors
  * @param networks number of such networks that are simulated side by side, each with these threads, but all on the same GPUs
  * @param heapBytes memory that they share on processors
  */
-record Workload(NetworkSize network, int threads, int networks, long heapBytes) {
+record Workload(NetworkSize network, double threads, int networks, long heapBytes) {
   /** Reading a network takes memory besides the network, and so do its checkpoints. */
   private static final int MEMORY_FACTOR = 2;
 
@@ -28,8 +29,14 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
     ExperimentFiles files = directory.files();
     NetworkSize size = files.storedSize().orElseGet(() -> new TrainingForecast(directory.path(), 1).network());
     long maxThreads = trials == 0 ? Integer.MAX_VALUE : (long) trials * files.tasks();
-    int threads = (int) Math.max(1, Math.min(context.parallelism() / context.jobs(), maxThreads));
-    return new Workload(trials == 0 ? size : size.withoutLearning(), threads, context.jobs(), Runtime.getRuntime().maxMemory());
+    return of(trials == 0 ? size : size.withoutLearning(), maxThreads, context);
+  }
+
+  /** The workload of a network that has no use for more than {@code maxThreads}. */
+  static Workload of(NetworkSize size, long maxThreads, JobContext context) {
+    double threads = Math.max(1, Math.min(context.parallelism() / context.jobs(), maxThreads));
+    double share = Math.min(1, (double) Runtime.getRuntime().availableProcessors() / context.jobs());
+    return new Workload(size, share * threads, context.jobs(), Runtime.getRuntime().maxMemory());
   }
 
   /** Why processors are the better choice, as sentences; empty if GPUs should be faster, or if the heap is too small. Opens no GPU. */
@@ -41,7 +48,8 @@ record Workload(NetworkSize network, int threads, int networks, long heapBytes) 
     long bytes = memory.total() - (network.learns() ? 0 : memory.covariances());
     SpeedEstimate speed = SpeedEstimate.of(network, gpus);
     double onProcessors = network.learns() ? speed.onProcessors(threads) : speed.oneThread() / threads;
-    double onGpu = networks * speed.onGpus(SpeedEstimate.THREADS_PER_GPU, false);
+    int turns = Math.ceilDiv(networks, gpus.concurrentNetworks(network));
+    double onGpu = networks * speed.oneThread() / SpeedEstimate.THREADS_PER_GPU + turns * speed.latency();
     if (onGpu <= onProcessors || MEMORY_FACTOR * bytes * networks > heapBytes) {
       return Optional.empty();
     }

@@ -47,6 +47,11 @@ class HardwareChoiceTest {
     }
 
     @Override
+    public int concurrentNetworks(NetworkSize network) {
+      return count;
+    }
+
+    @Override
     public long minDeviceBytes(NetworkSize network) {
       return 1;
     }
@@ -123,6 +128,11 @@ class HardwareChoiceTest {
     assertThat(new Workload(NETWORK, 1, 3, HEAP).reasonForProcessors(gpu)).isEmpty();
     assertThat(new Workload(NETWORK, 1, 4, HEAP).reasonForProcessors(gpu)).get().asString().contains("760 ms on processors and 860 ms");
     assertThat(new Workload(NETWORK, 1, 5, HEAP).reasonForProcessors(gpu)).get().asString().contains("no room for 5 networks");
+  }
+
+  @Test
+  void shouldCountTheWaitingOfNetworksThatRunAtTheSameTimeOnce() {
+    assertThat(new Workload(NETWORK, 4, 4, HEAP).reasonForProcessors(new Gpus(2, 1))).get().asString().contains("and 460 ms on GPUs");
   }
 
   @Test

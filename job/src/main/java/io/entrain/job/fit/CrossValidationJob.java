@@ -26,6 +26,7 @@ import io.entrain.job.JobListener;
 import io.entrain.job.JobTasks;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.Reporter;
+import io.entrain.job.SideBySide;
 import io.entrain.job.TrainJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
@@ -304,11 +305,10 @@ public final class CrossValidationJob {
     }
   }
 
-  /** The number of fits that the threads and the heap allow at the same time. A fixed number of GPUs takes one after the other. */
+  /** The number of fits that run at the same time. */
   private int sideBySide() {
     long bytes = BASE_BYTES + BYTES_PER_RECORDED_BYTE * recording.path().toFile().length();
-    JobContext context = reporter.context();
-    return context.insistsOnGpus() ? 1 : Math.clamp(Runtime.getRuntime().maxMemory() / bytes, 1, context.parallelism());
+    return SideBySide.fits(reporter.context(), bytes);
   }
 
   private void fit(Task task, CrossValidationPlan plan, JobContext context) {

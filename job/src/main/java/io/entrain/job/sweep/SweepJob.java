@@ -11,6 +11,7 @@ import io.entrain.job.JobTasks;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.OtherNodes;
 import io.entrain.job.Reporter;
+import io.entrain.job.SideBySide;
 import io.entrain.job.SourceResolver;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.FitDirectory;
@@ -76,9 +77,9 @@ public final class SweepJob implements SweepListener {
     request.check();
     Rewiring.refuseResult(request.directory, "sweep");
     List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
-    JobContext limited = context.insistsOnGpus() ? context.onOneThread() : context; // they take one network after the other
-    return limited.run(
-        reporter -> new SweepJob(reporter, combinations.size(), request.loops).run(request, combinations, limited.parallelism()));
+    int threads = SideBySide.networks(context, combinations.size(), () -> Sweep.sizes(request.directory, combinations));
+    return context.withThreads(threads)
+        .run(reporter -> new SweepJob(reporter, combinations.size(), request.loops).run(request, combinations, threads));
   }
 
   private Sweep plan(SweepRequest request, StoredNetwork network, List<Combination> combinations, int threads) {

@@ -81,7 +81,7 @@ record SweepStages(
   }
 
   private JobContext reportingTo(Path network, TrainingListener training) {
-    return context.onOneThread().with(new JobListener() {
+    return context.withThreads(1).with(new JobListener() {
       @Override
       public void loopCompleted(LoopSummary summary) {
         training.loopCompleted(summary);

@@ -2,6 +2,7 @@ package io.entrain.job.variant;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.files.RunLockedException;
 import io.entrain.job.variant.NetworkResult.State;
 import io.entrain.result.provenance.Refits;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 
 /**
  * Initialises, trains and tests networks that differ in some parameters: several side by side, each on one thread, as far as memory
@@ -70,6 +72,17 @@ public final class Sweep {
     networks.forEach(network -> network.requireAtMost(options.loops()));
     allMemory = Math.toIntExact(Runtime.getRuntime().maxMemory() >> 20);
     memory = new Semaphore(allMemory, true);
+  }
+
+  /** Estimates the sizes of the networks. It leaves out those with invalid parameters, which the sweep itself reports. */
+  public static Stream<NetworkSize> sizes(Path directory, List<Combination> combinations) {
+    return combinations.stream().flatMap(combination -> {
+      try {
+        return Stream.of(new TrainingForecast(directory, combination.given(SweepFolder.OPTION), 1).network());
+      } catch (RuntimeException _) {
+        return Stream.empty();
+      }
+    });
   }
 
   /** The networks that an earlier sweep has trained and tested. */

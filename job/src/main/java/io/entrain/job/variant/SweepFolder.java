@@ -42,7 +42,7 @@ public final class SweepFolder {
   private static final String HEADER =
       "# What the networks of a sweep have in common. The other parameters are in %s.\n".formatted(GivenSettings.FILE_NAME);
   private static final GivenSettings ANY_SEED = new GivenSettings("", List.of(Setting.seed(0).line()));
-  private static final String OPTION = "--set";
+  static final String OPTION = "--set";
   private static final String SOURCES = "the source of targets, inputs and wiring";
   private static final String NO_SOURCES = "none";
 
