@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ class SweepOnGpuIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldTrainAllNetworksAtTheSameTimeWithTheBitsOfProcessors() throws IOException {
     InterpretedGpus gpus = new InterpretedGpus(1 << 30);
     CompletableFuture<Boolean> allBegun = new CompletableFuture<>();
