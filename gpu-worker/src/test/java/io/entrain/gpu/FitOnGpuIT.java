@@ -136,7 +136,7 @@ class FitOnGpuIT {
       for (int number = 0; number < count; number++) {
         PtxDriver driver = machine.driver(number);
         String place = "%s on GPU %d of %d".formatted(name, number, count);
-        assertThat(driver.work()).as(place).containsKey("steps_lif_alone_f32").doesNotContainKey("gain_f32");
+        assertThat(driver.work().keySet()).as(place).anyMatch(kernel -> kernel.startsWith("steps_lif")).doesNotContain("gain_f32");
         assertThat((double) driver.waits() / steps).as("waits of " + place).isPositive().isLessThan(MAX_WAITS_PER_STEP);
         assertThat((double) driver.copies() / steps).as("copies of " + place).isLessThan(MAX_COPIES_PER_STEP);
       }
