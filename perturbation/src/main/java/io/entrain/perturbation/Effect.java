@@ -1,12 +1,12 @@
 package io.entrain.perturbation;
 
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.perturbation.TimeBins.Period;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * What a perturbation changes in the neurons that it does not act on itself.
@@ -39,33 +39,34 @@ public record Effect(
    * @param correlationChanged the same with the perturbation
    */
   public record PeriodEffect(double beyond, Estimate changeHz, Estimate correlationAlone, Estimate correlationChanged) {
-    private static PeriodEffect of(TrialPairs pairs, int[] neurons, Period period) {
+    private static PeriodEffect of(TrialPairs pairs, int[] neurons, GroupCounts counts, Period period) {
       int from = pairs.bins().begin(period);
       int to = pairs.bins().end(period);
-      return from == to
-          ? new PeriodEffect(Double.NaN, Estimate.UNKNOWN, Estimate.UNKNOWN, Estimate.UNKNOWN)
-          : new PeriodEffect(
-              share(pairs.change(from, to), neurons),
-              pairs.counts(neurons).changeHz(from, to),
-              pairs.correlationAlone(neurons, period),
-              pairs.correlationChanged(neurons, period));
+      if (from == to) {
+        return new PeriodEffect(Double.NaN, Estimate.UNKNOWN, Estimate.UNKNOWN, Estimate.UNKNOWN);
+      }
+      TrialPairs.Correlations correlations = pairs.correlations(neurons, period);
+      return new PeriodEffect(
+          share(pairs.change(from, to), neurons), counts.changeHz(from, to), correlations.alone(), correlations.changed());
     }
   }
 
   /** Measures the effect on some neurons in each task. */
   static List<Effect> ofTasks(List<TrialPairs> tasks, int[] neurons) {
-    return IntStream.range(0, tasks.size()).mapToObj(task -> of(tasks.get(task), neurons, TaskPosition.of(tasks, task, neurons))).toList();
+    List<TaskAxis.Activity> activity = Parallel.map(tasks, task -> TaskAxis.Activity.of(task, neurons));
+    return Parallel.map(tasks.size(), task -> of(tasks.get(task), neurons, TaskPosition.of(activity, task)));
   }
 
   private static Effect of(TrialPairs pairs, int[] neurons, TaskPosition position) {
     double[] beyond = new double[pairs.bins().count()];
     List<Estimate> squares = new ArrayList<>();
     for (int bin = 0; bin < beyond.length; bin++) {
-      RateChange change = pairs.change(bin, bin + 1);
+      RateChange change = pairs.changes().get(bin);
       beyond[bin] = share(change, neurons);
       squares.add(Estimate.of(Arrays.stream(neurons).mapToDouble(neuron -> square(change.of(neuron))).toArray()));
     }
-    Map<Period, PeriodEffect> periods = Period.each(period -> PeriodEffect.of(pairs, neurons, period));
+    GroupCounts counts = pairs.counts(neurons);
+    Map<Period, PeriodEffect> periods = Period.each(period -> PeriodEffect.of(pairs, neurons, counts, period));
     return new Effect(neurons.length, pairs.count(), pairs.events(), pairs.eventChangeHz(neurons), periods, beyond, squares, position);
   }
 

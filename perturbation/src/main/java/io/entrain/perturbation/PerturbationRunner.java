@@ -225,7 +225,7 @@ public final class PerturbationRunner {
       return new TaskEffects(
           effects.get(task), shams.get(task), controlEffects.stream().map(control -> control.get(task)).toList(),
           effects.get(task).halfTimeMs(bins),
-          IntStream.range(0, bins.count()).mapToObj(bin -> ofTask.change(bin, bin + 1)).toList(), ofTask.ratesHz());
+          ofTask.changes(), ofTask.ratesHz());
     }).toList();
     RecoveryMeter meter =
         new RecoveryMeter(bins, reference.other(), reference.trials(), units.count(), perturbation.isFollowedByCue(experiment));

@@ -3,6 +3,7 @@ package io.entrain.perturbation;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.perturbation.TrialPairs.Pair;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -18,45 +19,56 @@ record TaskAxis(double[][] first, double[][] second, double[][] changed) {
   private static final int HALVES = 2;
   private static final int LEAST_TRIALS = 2 * HALVES;
 
-  /** Projects the activity of some neurons. */
-  static TaskAxis between(TrialPairs first, TrialPairs second, int[] neurons) {
-    int bins = second.bins().count();
-    TaskAxis axis = new TaskAxis(new double[first.count()][bins], new double[second.count()][bins], new double[second.count()][bins]);
-    for (int bin = 0; bin < bins; bin++) {
-      double[][] begin = means(first, bin, neurons);
-      double[][] end = means(second, bin, neurons);
-      for (int trial = 0; trial < first.count(); trial++) {
-        axis.first[trial][bin] = project(first.quiet().get(trial).alone().counts()[bin], neurons, trial % HALVES, begin, end);
+  /**
+   * The activity of some neurons in the trials of a task.
+   *
+   * @param means their mean numbers of spikes in both halves of the trials without a perturbation, [bin][half][neuron]
+   */
+  record Activity(TrialPairs pairs, int[] neurons, double[][][] means) {
+    static Activity of(TrialPairs pairs, int[] neurons) {
+      double[][][] means = new double[pairs.bins().count()][HALVES][neurons.length];
+      for (int trial = 0; trial < pairs.count(); trial++) {
+        int half = trial % HALVES;
+        int trials = (pairs.count() + HALVES - 1 - half) / HALVES;
+        for (int bin = 0; bin < means.length; bin++) {
+          short[] counts = pairs.quiet().get(trial).alone().counts()[bin];
+          double[] mean = means[bin][half];
+          for (int i = 0; i < neurons.length; i++) {
+            mean[i] += counts[neurons[i]] / (double) trials;
+          }
+        }
       }
-      for (int trial = 0; trial < second.count(); trial++) {
-        Pair pair = second.quiet().get(trial);
-        axis.second[trial][bin] = project(pair.alone().counts()[bin], neurons, trial % HALVES, begin, end);
-        axis.changed[trial][bin] = project(pair.changed().counts()[bin], neurons, trial % HALVES, begin, end);
+      return new Activity(pairs, neurons, means);
+    }
+  }
+
+  /** Projects the activity of the same neurons in two tasks. */
+  static TaskAxis between(Activity first, Activity second) {
+    int bins = first.means.length;
+    List<Pair> firstPairs = first.pairs.quiet();
+    List<Pair> secondPairs = second.pairs.quiet();
+    TaskAxis axis =
+        new TaskAxis(new double[firstPairs.size()][bins], new double[secondPairs.size()][bins], new double[secondPairs.size()][bins]);
+    for (int bin = 0; bin < bins; bin++) {
+      for (int half = 0; half < HALVES; half++) {
+        double[] origin = first.means[bin][half];
+        double[] direction = Vectors.difference(second.means[bin][1 - half], first.means[bin][1 - half]);
+        for (int trial = half; trial < firstPairs.size(); trial += HALVES) {
+          axis.first[trial][bin] = project(firstPairs.get(trial).alone().counts()[bin], first.neurons, origin, direction);
+        }
+        for (int trial = half; trial < secondPairs.size(); trial += HALVES) {
+          axis.second[trial][bin] = project(secondPairs.get(trial).alone().counts()[bin], first.neurons, origin, direction);
+          axis.changed[trial][bin] = project(secondPairs.get(trial).changed().counts()[bin], first.neurons, origin, direction);
+        }
       }
     }
     return axis;
   }
 
-  /** Mean number of spikes in both halves of the trials without a perturbation, [half][neuron]. */
-  private static double[][] means(TrialPairs pairs, int bin, int[] neurons) {
-    double[][] means = new double[HALVES][neurons.length];
-    for (int trial = 0; trial < pairs.count(); trial++) {
-      int half = trial % HALVES;
-      int trials = (pairs.count() + HALVES - 1 - half) / HALVES;
-      short[] counts = pairs.quiet().get(trial).alone().counts()[bin];
-      for (int i = 0; i < neurons.length; i++) {
-        means[half][i] += counts[neurons[i]] / (double) trials;
-      }
-    }
-    return means;
-  }
-
-  /** Projects a trial of one half on the axis of the other half. */
-  private static double project(short[] counts, int[] neurons, int half, double[][] begin, double[][] end) {
-    int other = 1 - half;
+  private static double project(short[] counts, int[] neurons, double[] origin, double[] direction) {
     double projection = 0;
     for (int i = 0; i < neurons.length; i++) {
-      projection += (counts[neurons[i]] - begin[half][i]) * (end[other][i] - begin[other][i]);
+      projection += (counts[neurons[i]] - origin[i]) * direction[i];
     }
     return projection;
   }

@@ -26,14 +26,14 @@ public record TaskPosition(
   /**
    * Finds the position of a task.
    *
-   * @param tasks the trials of all tasks
-   * @param neurons those whose activity counts
+   * @param tasks the activity of the neurons that count, in all tasks
    */
-  static TaskPosition of(List<TrialPairs> tasks, int task, int[] neurons) {
-    TimeBins bins = tasks.get(task).bins();
+  static TaskPosition of(List<TaskAxis.Activity> tasks, int task) {
+    TimeBins bins = tasks.get(task).pairs().bins();
+    int[] neurons = tasks.get(task).neurons();
     Map<Integer, TaskAxis> axes = new TreeMap<>();
     IntStream.range(0, tasks.size()).filter(other -> other != task)
-        .forEach(other -> axes.put(other, TaskAxis.between(tasks.get(other), tasks.get(task), neurons)));
+        .forEach(other -> axes.put(other, TaskAxis.between(tasks.get(other), tasks.get(task))));
     List<TaskAxis> atEnd = axes.values().stream().filter(axis -> axis.separates(bins.beginOfEnd(), bins.count())).toList();
     double nearerAlone = nearer(atEnd, bins, false);
     double nearerChanged = nearer(atEnd, bins, true);

@@ -1,12 +1,12 @@
 package io.entrain.perturbation;
 
 import io.entrain.engine.linalg.Quantiles;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.perturbation.TimeBins.Period;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /** The trials of a task without and with a perturbation, in pairs. Pairs with a population event are kept apart. */
 final class TrialPairs {
@@ -17,6 +17,7 @@ final class TrialPairs {
   private final int neurons;
   private final List<Pair> quiet = new ArrayList<>();
   private final List<Pair> eventful = new ArrayList<>();
+  private final Lazy<List<RateChange>> changes = new Lazy<>(this::measureChanges);
 
   /** Two trials that differ in nothing but the perturbation. */
   record Pair(TrialResponse alone, TrialResponse changed) {}
@@ -68,35 +69,47 @@ final class TrialPairs {
 
   /** Change of the rate of each neuron in the bins from {@code from} to {@code to - 1}. */
   RateChange change(int from, int to) {
-    int[][] differences = quiet.stream().map(pair -> difference(pair, from, to)).toArray(int[][]::new);
-    return RateChange.of(differences, neurons, bins.seconds(from, to));
+    return differences(from, to).rateChange();
+  }
+
+  /** Change of the rate of each neuron in each bin. */
+  List<RateChange> changes() {
+    return changes.get();
+  }
+
+  private List<RateChange> measureChanges() {
+    return IntStream.range(0, bins.count()).mapToObj(bin -> change(bin, bin + 1)).toList();
+  }
+
+  CountDifferences differences(int from, int to) {
+    return CountDifferences.of(quiet, neurons, bins, from, to);
   }
 
   GroupCounts counts(int[] chosen) {
     return GroupCounts.of(bins, quiet, chosen);
   }
 
-  private static int[] difference(Pair pair, int from, int to) {
-    int[] changed = pair.changed.spikes(from, to);
-    int[] alone = pair.alone.spikes(from, to);
-    Arrays.setAll(changed, neuron -> changed[neuron] - alone[neuron]);
-    return changed;
-  }
+  /** The mean correlation of some neurons with their targets, without and with the perturbation. */
+  record Correlations(Estimate alone, Estimate changed) {}
 
-  /** Mean correlation of some neurons with their targets without the perturbation. Neurons count in which both trials have one. */
-  Estimate correlationAlone(int[] chosen, Period period) {
-    return correlation(chosen, period, Pair::alone);
-  }
-
-  /** The same with the perturbation. */
-  Estimate correlationChanged(int[] chosen, Period period) {
-    return correlation(chosen, period, Pair::changed);
-  }
-
-  private Estimate correlation(int[] chosen, Period period, Function<Pair, TrialResponse> trial) {
-    ToDoubleFunction<Pair> mean = pair -> Arrays.stream(chosen)
-        .filter(neuron -> !Double.isNaN(pair.alone.correlation(period, neuron) + pair.changed.correlation(period, neuron)))
-        .mapToDouble(neuron -> trial.apply(pair).correlation(period, neuron)).average().orElse(Double.NaN);
-    return Estimate.of(quiet.stream().mapToDouble(mean).toArray());
+  /** Only those neurons count that have a correlation in both trials of a pair. */
+  Correlations correlations(int[] chosen, Period period) {
+    double[] meansAlone = new double[quiet.size()];
+    double[] meansChanged = new double[quiet.size()];
+    for (int pair = 0; pair < meansAlone.length; pair++) {
+      double[] alone = quiet.get(pair).alone.correlations(period);
+      double[] changed = quiet.get(pair).changed.correlations(period);
+      DoubleSummaryStatistics ofAlone = new DoubleSummaryStatistics();
+      DoubleSummaryStatistics ofChanged = new DoubleSummaryStatistics();
+      for (int neuron : chosen) {
+        if (!Double.isNaN(alone[neuron] + changed[neuron])) {
+          ofAlone.accept(alone[neuron]);
+          ofChanged.accept(changed[neuron]);
+        }
+      }
+      meansAlone[pair] = ofAlone.getCount() == 0 ? Double.NaN : ofAlone.getAverage();
+      meansChanged[pair] = ofChanged.getCount() == 0 ? Double.NaN : ofChanged.getAverage();
+    }
+    return new Correlations(Estimate.of(meansAlone), Estimate.of(meansChanged));
   }
 }

@@ -1,7 +1,6 @@
 package io.entrain.perturbation;
 
 import io.entrain.perturbation.TimeBins.Period;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,18 +10,36 @@ import java.util.Objects;
  *
  * @param counts number of spikes, [bin][neuron]
  * @param correlations for each period, correlation of the current of each neuron with its target; NaN if it is not defined
+ * @param total number of spikes of all neurons
  */
-record TrialResponse(short[][] counts, Map<Period, double[]> correlations) {
-  double correlation(Period period, int neuron) {
-    return Objects.requireNonNull(correlations.get(period))[neuron];
+record TrialResponse(short[][] counts, Map<Period, double[]> correlations, long total) {
+  TrialResponse(short[][] counts, Map<Period, double[]> correlations) {
+    this(counts, correlations, sum(counts));
+  }
+
+  private static long sum(short[][] counts) {
+    long total = 0;
+    for (short[] bin : counts) {
+      int spikes = 0;
+      for (short count : bin) {
+        spikes += count;
+      }
+      total += spikes;
+    }
+    return total;
+  }
+
+  double[] correlations(Period period) {
+    return Objects.requireNonNull(correlations.get(period));
   }
 
   /** Number of spikes of each neuron in the bins from {@code from} to {@code to - 1}. */
   int[] spikes(int from, int to) {
     int[] spikes = new int[counts[0].length];
     for (int bin = from; bin < to; bin++) {
+      short[] inBin = counts[bin];
       for (int neuron = 0; neuron < spikes.length; neuron++) {
-        spikes[neuron] += counts[bin][neuron];
+        spikes[neuron] += inBin[neuron];
       }
     }
     return spikes;
@@ -32,16 +49,14 @@ record TrialResponse(short[][] counts, Map<Period, double[]> correlations) {
   double[] totals(int[] neurons) {
     double[] totals = new double[counts.length];
     for (int bin = 0; bin < totals.length; bin++) {
+      short[] inBin = counts[bin];
+      int spikes = 0;
       for (int neuron : neurons) {
-        totals[bin] += counts[bin][neuron];
+        spikes += inBin[neuron];
       }
+      totals[bin] = spikes;
     }
     return totals;
-  }
-
-  /** Number of spikes of all neurons. */
-  long total() {
-    return Arrays.stream(spikes(0, counts.length)).asLongStream().sum();
   }
 
   /** The mean rates in some trials, {@code [bin][neuron]}. */

@@ -35,10 +35,14 @@ class TaskPositionTest {
     return new TrialPairs(BINS, trials, trials, false);
   }
 
+  private static TaskPosition position(List<TrialPairs> tasks, int task) {
+    return TaskPosition.of(tasks.stream().map(pairs -> TaskAxis.Activity.of(pairs, BOTH)).toList(), task);
+  }
+
   @Test
   void shouldBeTheShareOfTheWayFromTheOtherTask() {
     TrialPairs changed = new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 25, 30, 30}, new int[] {10, 15, 10, 10}), false);
-    TaskPosition position = TaskPosition.of(List.of(unchanged(constant(10, 30)), changed), 1, BOTH);
+    TaskPosition position = position(List.of(unchanged(constant(10, 30)), changed), 1);
     assertThat(position.other()).isZero();
     assertThat(position.in(Period.BEFORE)).isEqualTo(new Estimate(1, 0));
     assertThat(position.in(Period.DURING).mean()).isCloseTo(0.75, Offset.offset(1e-9));
@@ -51,7 +55,7 @@ class TaskPositionTest {
     List<TrialPairs> tasks = List.of(
         new TrialPairs(BINS, constant(30, 10), trials(new int[] {30, 30, 10, 10}, new int[] {10, 10, 90, 90}), false),
         unchanged(constant(10, 10)), unchanged(constant(10, 90)));
-    TaskPosition position = TaskPosition.of(tasks, 0, BOTH);
+    TaskPosition position = position(tasks, 0);
     assertThat(position.other()).isEqualTo(1);
     assertThat(position.nearerAlone()).isZero();
     assertThat(position.nearerChanged()).isEqualTo(1);
@@ -60,9 +64,9 @@ class TaskPositionTest {
   @Test
   void shouldBeUndefinedWhereTheTasksDoNotDiffer() {
     TrialPairs own = unchanged(trials(new int[] {20, 20, 30, 30}, new int[] {20, 20, 10, 10}));
-    TaskPosition position = TaskPosition.of(List.of(own, unchanged(constant(20, 20))), 0, BOTH);
+    TaskPosition position = position(List.of(own, unchanged(constant(20, 20))), 0);
     assertThat(position.changed().subList(0, 2)).allSatisfy(bin -> assertThat(bin.mean()).isNaN());
     assertThat(position.changed().subList(2, 4)).allSatisfy(bin -> assertThat(bin.mean()).isEqualTo(1));
-    assertThat(TaskPosition.of(List.of(own), 0, BOTH).other()).isEqualTo(-1);
+    assertThat(position(List.of(own), 0).other()).isEqualTo(-1);
   }
 }

@@ -1,0 +1,39 @@
+package io.entrain.perturbation;
+
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.perturbation.TrialPairs.Pair;
+import java.util.List;
+
+/**
+ * By how many spikes the trials of some pairs differ in a period, for each neuron.
+ *
+ * @param sums the differences, summed over the pairs
+ * @param squares the sums of their squares
+ * @param seconds the duration of the period
+ */
+record CountDifferences(int pairs, long[] sums, long[] squares, double seconds) {
+  /** The differences in the bins from {@code from} to {@code to - 1}. */
+  static CountDifferences of(List<Pair> pairs, int neurons, TimeBins bins, int from, int to) {
+    long[] sums = new long[neurons];
+    long[] squares = new long[neurons];
+    for (Pair pair : pairs) {
+      int[] changed = pair.changed().spikes(from, to);
+      int[] alone = pair.alone().spikes(from, to);
+      for (int neuron = 0; neuron < neurons; neuron++) {
+        long difference = changed[neuron] - alone[neuron];
+        sums[neuron] += difference;
+        squares[neuron] += difference * difference;
+      }
+    }
+    return new CountDifferences(pairs.size(), sums, squares, bins.seconds(from, to));
+  }
+
+  RateChange rateChange() {
+    return new RateChange(Vectors.of(sums.length, neuron -> sums[neuron] / seconds / pairs), Vectors.of(sums.length, this::errorHz));
+  }
+
+  private double errorHz(int neuron) {
+    double scatter = squares[neuron] - (double) sums[neuron] * sums[neuron] / pairs;
+    return pairs < 2 ? Double.NaN : Math.sqrt(scatter / (pairs - 1) / pairs) / seconds;
+  }
+}
