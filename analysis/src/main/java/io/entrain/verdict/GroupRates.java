@@ -19,9 +19,13 @@ record GroupRates(List<double[]> trialsHz) {
   /** This fraction of a group must have been observed in each condition. */
   private static final double MIN_OBSERVED = 0.8;
 
-  /** The rates in the trials of some tasks; empty if they are too few, or if too few of the neurons were observed in them. */
-  static Optional<GroupRates> of(SpikeTrains trials, int[] tasks, double fromMs, double toMs, int[] neurons) {
-    List<WindowRates> rates = Arrays.stream(tasks).mapToObj(task -> new WindowRates(trials.ofTask(task), fromMs, toMs)).toList();
+  /** The rates of all neurons in a period, for each of some tasks. */
+  static List<WindowRates> ofNeurons(SpikeTrains trials, int[] tasks, double fromMs, double toMs) {
+    return Arrays.stream(tasks).mapToObj(task -> new WindowRates(trials.ofTask(task), fromMs, toMs)).toList();
+  }
+
+  /** The rates of a group in the trials of some tasks; empty if they are too few, or if too few of the neurons were observed in them. */
+  static Optional<GroupRates> of(List<WindowRates> rates, int[] neurons) {
     int[] observed = Arrays.stream(neurons).filter(neuron -> rates.stream().noneMatch(each -> Double.isNaN(each.meanHz(neuron)))).toArray();
     return Optional.of(new GroupRates(rates.stream().map(each -> each.ofGroupHz(observed)).toList()))
         .filter(found -> observed.length >= MIN_OBSERVED * neurons.length && found.degrees() >= MIN_DEGREES);

@@ -3,6 +3,8 @@ package io.entrain.verdict;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SessionTrials;
 import io.entrain.comparison.SpikeTrains;
+import io.entrain.comparison.WindowRates;
+import io.entrain.engine.linalg.BitSets;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.fit.coupling.ResponseDirection;
 import io.entrain.fit.coupling.StimulationResponse;
@@ -16,12 +18,15 @@ import io.entrain.recordings.Stimulation;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the trials of one session determine of the effects of a perturbation. docs/explanation/validation.md shows how the rules fare. */
 public final class PerturbationTrials {
@@ -47,6 +52,14 @@ public final class PerturbationTrials {
   private final Supplier<SpikeTrains> recorded;
   private final Function<List<Stimulation>, SpikeTrains> simulated;
   private final Supplier<List<Light>> lights;
+  private @Nullable Undisturbed undisturbed;
+
+  /**
+   * The undisturbed trials in the period of the latest perturbation. All of its groups need them, and so do further settings of a scan.
+   *
+   * @param groups the rates of the groups that were asked for, by their neurons
+   */
+  private record Undisturbed(double fromMs, double toMs, List<WindowRates> rates, Map<BitSet, Optional<GroupRates>> groups) {}
 
   /** The tasks with one stimulation, one for each condition. */
   private record Light(List<Stimulation> tasks, ResponseDirection response) {
@@ -70,7 +83,8 @@ public final class PerturbationTrials {
 
     /** The change of some neurons from the beginning of the stimulation until a time. */
     Optional<Range> change(SpikeTrains trials, double toMs, int[] neurons) {
-      Function<int[], Optional<GroupRates>> rates = own -> GroupRates.of(trials, own, fromMs(), Math.min(toMs, trials.periodMs()), neurons);
+      Function<int[], Optional<GroupRates>> rates =
+          own -> GroupRates.of(GroupRates.ofNeurons(trials, own, fromMs(), Math.min(toMs, trials.periodMs())), neurons);
       return rates.apply(tasks.stream().mapToInt(Stimulation::undisturbed).toArray())
           .flatMap(without -> rates.apply(tasks.stream().mapToInt(Stimulation::task).toArray()).map(with -> with.changeFrom(without)));
     }
@@ -116,7 +130,15 @@ public final class PerturbationTrials {
 
   private Optional<GroupRates> rates(Question question, GroupEffect group) {
     int[] neurons = inSession(group.neurons());
-    return neurons.length == 0 ? Optional.empty() : GroupRates.of(recorded.get(), conditions, question.fromMs(), question.toMs(), neurons);
+    if (neurons.length == 0) {
+      return Optional.empty();
+    }
+    if (undisturbed == null || undisturbed.fromMs != question.fromMs() || undisturbed.toMs != question.toMs()) {
+      List<WindowRates> rates = GroupRates.ofNeurons(recorded.get(), conditions, question.fromMs(), question.toMs());
+      undisturbed = new Undisturbed(question.fromMs(), question.toMs(), rates, new HashMap<>());
+    }
+    List<WindowRates> rates = undisturbed.rates;
+    return undisturbed.groups.computeIfAbsent(BitSets.of(Arrays.stream(neurons)), _ -> GroupRates.of(rates, neurons));
   }
 
   private Optional<EffectVerdict> ofSilencing(Question question, GroupEffect group, List<Light> own) {
@@ -139,7 +161,7 @@ public final class PerturbationTrials {
   /** The range around the change in the network. The uncertainty of the learned effect grows with the extrapolation to a silencing. */
   private Optional<EffectVerdict> estimate(Question question, GroupEffect group, Light light) {
     double toMs = light.first().toMs();
-    return light.change(recorded.get(), toMs, inSession(group.neurons())).flatMap(learned -> rates(question, group).map(undisturbed -> {
+    return light.change(recorded.get(), toMs, inSession(group.neurons())).flatMap(learned -> rates(question, group).map(without -> {
       double reproducedHz = light.change(simulated.apply(light.tasks), toMs, group.neurons()).orElseThrow().centreHz();
       if (learned.missedByHz(reproducedHz, group.rateHz()) > 0) {
         return EffectVerdict.of(group, Reason.NOT_REPRODUCED);
@@ -148,7 +170,7 @@ public final class PerturbationTrials {
       double ofModelHz = MODEL_ERROR * Math.max(group.rateHz(), changeHz);
       double ofTrialsHz = StrictMath.hypot(learned.marginHz() / light.loss(), Range.STANDARD_ERRORS * group.changeHz().error());
       Range range = Range.around(changeHz, StrictMath.hypot(ofModelHz, ofTrialsHz));
-      double toSilenceHz = Math.min(changeHz, -undisturbed.meanHz() - undisturbed.marginHz());
+      double toSilenceHz = Math.min(changeHz, -without.meanHz() - without.marginHz());
       return Double.isNaN(ofTrialsHz)
           ? EffectVerdict.of(group, Reason.INCONCLUSIVE)
           : EffectVerdict.of(group, Reason.SIMILAR_TRIALS, new Range(Math.max(range.lowHz(), toSilenceHz), range.highHz()), false);
