@@ -183,7 +183,8 @@ class CrossValidation:
             for fit in group.fits
         ]
         means = [
-            dict(perturbation=named(group.perturbation), group=group.group, change_hz=group.change_hz.mean, error_hz=group.change_hz.error)
+            dict(perturbation=named(group.perturbation), group=group.group, change_hz=group.change_hz.mean, error_hz=group.change_hz.error,
+                 zero_by_construction=group.zero_by_construction)
             for group in result.effects
         ]
         recoveries = [

@@ -18,7 +18,7 @@ from .record import Record
 from .spikes import Spikes
 from .tables import read_table
 from .units import Neurons
-from .verdicts import Verdicts, percent, recovery_notes, span
+from .verdicts import BY_CONSTRUCTION, Verdicts, percent, recovery_notes, span
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -167,7 +167,8 @@ class PerturbationResults:
     95 % interval of sampling noise ``low_hz`` to ``high_hz``. The change in the recorded brain lies from ``range_low_hz`` to
     ``range_high_hz``, which are None unless perturbation trials determine it; ``trials_needed`` then says how many would. The ``verdict``
     (``"supported"``, ``"doubted"`` or ``"unchecked"``) says whether such trials agree with the network, and has a ``reason`` and an
-    ``explanation``.
+    ``explanation``. ``zero_by_construction`` is true if no synapses lead from the perturbation to the group, so that its change of 0 is
+    no measurement.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
@@ -327,7 +328,8 @@ def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:
 
 def _verdict_line(effect: Record) -> str:
     brain = "not determined" if effect.range_low_hz is None else span(effect.range_low_hz, effect.range_high_hz) + " Hz"
-    return f"{effect.group}: {effect.change_hz:+.2f} Hz in the network, {brain} in the brain ({effect.verdict_text})"
+    change = BY_CONSTRUCTION if effect.get("zero_by_construction") else f"{effect.change_hz:+.2f} Hz"
+    return f"{effect.group}: {change} in the network, {brain} in the brain ({effect.verdict_text})"
 
 
 def long_table(

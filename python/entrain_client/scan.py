@@ -13,7 +13,7 @@ from .command import EntrainError
 from .given_tables import saved_perturbation
 from .record import Record
 from .results import PerturbationResults
-from .verdicts import in_the_brain, percent, recovery_notes, with_footnotes
+from .verdicts import BY_CONSTRUCTION, in_the_brain, percent, recovery_notes, with_footnotes
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -85,8 +85,10 @@ class Scan:
         table = self.table
         labels = [*self._independent_variables(), *self._varying_fits(), "group"]
         columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
-        columns["in the network (Hz)"] = [f"{hz:+.2f} ± {high - hz:.2f}" for hz, high in zip(table.change_hz, table.high_hz)]
         verdicts = [verdict for effect in self.effects for verdict in effect.verdicts]
+        columns["in the network (Hz)"] = [
+            BY_CONSTRUCTION if verdict.get("zero_by_construction") else f"{hz:+.2f} ± {high - hz:.2f}"
+            for verdict, hz, high in zip(verdicts, table.change_hz, table.high_hz)]
         columns["in the brain (Hz)"] = list(map(in_the_brain, verdicts))
         columns["verdict"], notes = with_footnotes(verdicts)
         if np.isfinite(table.recovery).any():

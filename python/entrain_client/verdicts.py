@@ -7,6 +7,9 @@ from typing import Dict, List, Optional, Sequence, Tuple
 from . import display
 from .record import Record, Records
 
+# Stands in place of a change that no synapses can carry.
+BY_CONSTRUCTION = "0 by construction"
+
 
 class Verdicts(Records):
     """A record for each group of neurons. They are printed as a table, with each explanation once below it."""
@@ -37,8 +40,8 @@ def _cells(effect: Record) -> Dict[str, str]:
     return {
         **{name: str(effect[name]) for name in ("session", "group", "neurons") if name in effect},
         "rate (Hz)": number("rate_hz", ".2f"),
-        "in the network (Hz)": number("change_hz", "+.2f"),
-        "sampling noise (95 %)": span(effect.get("low_hz"), effect.get("high_hz")),
+        "in the network (Hz)": BY_CONSTRUCTION if effect.get("zero_by_construction") else number("change_hz", "+.2f"),
+        "sampling noise (95 %)": "-" if effect.get("zero_by_construction") else span(effect.get("low_hz"), effect.get("high_hz")),
         "in the brain (Hz)": in_the_brain(effect),
     }
 

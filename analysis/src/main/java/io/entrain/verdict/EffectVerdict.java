@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the reason in a line
  * @param learned whether the effect is supported by trials that the network has learned, so that it is reproduced, not predicted
  * @param trialsNeeded how many trials with the perturbation would determine the effect; null if there are such trials, or it is not known
+ * @param zeroByConstruction whether no synapses lead from the perturbation to the group, so that the change of 0 is no measurement
  */
 public record EffectVerdict(
     String group, int neurons, double rateHz, double changeHz, double lowHz, double highHz, double rangeLowHz, double rangeHighHz,
-    Verdict verdict, Reason reason, String explanation, boolean learned, @Nullable Integer trialsNeeded) {
+    Verdict verdict, Reason reason, String explanation, boolean learned, @Nullable Integer trialsNeeded, boolean zeroByConstruction) {
   private static final String NEEDED = "not determined by this recording; %s trials with the perturbation, and at least as many without, "
       + "would determine it to \u00b1" + Math.round(100 * Range.PRECISION) + " %% of the rate";
   private static final String LEARNED = "; the network has learned them, so this is no test of it";
@@ -42,13 +43,14 @@ public record EffectVerdict(
     boolean learned = learnedTrials && reason.verdict() == Verdict.SUPPORTED;
     return new EffectVerdict(
         effect.title(), effect.neurons().length, effect.rateHz(), change.mean(), noise.lowHz(), noise.highHz(), range.lowHz(),
-        range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned, null);
+        range.highHz(), reason.verdict(), reason, reason.text() + (learned ? LEARNED : ""), learned, null,
+        effect.zeroByConstruction());
   }
 
   EffectVerdict needing(int trials) {
     return new EffectVerdict(
         group, neurons, rateHz, changeHz, lowHz, highHz, rangeLowHz, rangeHighHz, verdict, reason, NEEDED.formatted("about " + trials),
-        learned, trials);
+        learned, trials, zeroByConstruction);
   }
 
   /** The explanation for a table that shows the {@link #trialsNeeded}, so that many rows can share it. */

@@ -1,5 +1,6 @@
 package io.entrain.verdict;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.entrain.comparison.FoldScore;
 import io.entrain.perturbation.Estimate;
 import java.nio.file.Path;
@@ -27,6 +28,12 @@ public record FoldEffects(String perturbation, String group, Estimate changeHz, 
                 perturbation, group.getKey(), FoldScore.overFolds(group.getValue(), InFit::fold, each -> each.effect.changeHz()),
                 group.getValue()))
         .toList();
+  }
+
+  /** Whether the effect is zero by construction in all fits. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public boolean zeroByConstruction() {
+    return verdicts().stream().allMatch(EffectVerdict::zeroByConstruction);
   }
 
   /** The effect in each fit. */

@@ -72,7 +72,7 @@ class PerturbationTrialsTest {
 
   private static GroupEffect onB(double changeHz) {
     return new GroupEffect(
-        "B", GroupEffect.Kind.AREA, IntStream.range(5, 10).toArray(), RATE_HZ, new Estimate(changeHz, 0.1), List.of(), Map.of());
+        "B", GroupEffect.Kind.AREA, IntStream.range(5, 10).toArray(), RATE_HZ, new Estimate(changeHz, 0.1), false, List.of(), Map.of());
   }
 
   /** If the light silences B completely, its rate has a variance of 0, so only the control trials contribute to the standard error. */

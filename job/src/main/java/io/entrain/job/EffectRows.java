@@ -16,6 +16,8 @@ import java.util.function.ToDoubleFunction;
 
 /** The words for the effects of perturbations, in one network or in several. */
 public final class EffectRows {
+  /** Stands in place of a change that no synapses can carry. */
+  public static final String BY_CONSTRUCTION = "0 by construction";
 
   private final Document document;
   private final List<String> reasons = new ArrayList<>();
@@ -48,7 +50,7 @@ public final class EffectRows {
   public static void add(Table table, String first, EffectVerdict effect, String verdict) {
     table.add(
         4, tone(effect), first, Words.format("%.2f", effect.rateHz()),
-        hz(new Estimate(effect.changeHz(), effect.highHz() - effect.changeHz())),
+        effect.zeroByConstruction() ? BY_CONSTRUCTION : hz(new Estimate(effect.changeHz(), effect.highHz() - effect.changeHz())),
         range(List.of(effect)), verdict);
   }
 
@@ -68,13 +70,22 @@ public final class EffectRows {
 
   /** The beginning of an answer about the largest of the changes in so many groups. */
   public static String change(String group, int groups) {
-    String neurons = switch (group) {
+    return groups == 1 ? "The change in " + neurons(group) + " is" : "The largest change, in " + neurons(group) + ", is";
+  }
+
+  /** The answer if the changes in all of these groups are zero by construction. */
+  public static String allByConstruction(List<String> groups) {
+    return (groups.size() == 1 ? change(groups.getFirst(), 1) : "The changes in all groups are") + " zero by construction.";
+  }
+
+  /** A group within a sentence. */
+  static String neurons(String group) {
+    return switch (group) {
       case "others" -> "the others";
       case "all" -> "all neurons";
       case "driven", "driven hidden" -> "the " + group + " neurons";
       default -> SafeText.printableWords(group);
     };
-    return groups == 1 ? "The change in " + neurons + " is" : "The largest change, in " + neurons + ", is";
   }
 
   public static String determined(List<EffectVerdict> verdicts) {

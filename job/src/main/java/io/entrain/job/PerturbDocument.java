@@ -74,10 +74,10 @@ final class PerturbDocument {
             .formatted(results.trials()));
     perturbedNeurons(effect).ifPresent(about::say);
     addSessions(effect, document);
-    for (int task = 0; task < results.tasks().size(); task++) {
-      addCondition(effect, task, document);
+    if (!results.groups().getFirst().zeroByConstruction()) {
+      IntStream.range(0, results.tasks().size()).forEach(task -> addCondition(effect, task, document));
+      document.detail("").say(COLUMNS);
     }
-    document.detail("").say(COLUMNS);
 
     PerturbationFigures figures = new PerturbationFigures(results, effect.recorded());
     document.figures().addAll(figures.stored());
@@ -98,7 +98,7 @@ final class PerturbDocument {
         String brain = each.hasRange() || each.trialsNeeded() != null ? EffectRows.range(List.of(each)) : word(each);
         document.findings().add(
             4, EffectRows.tone(each), effect.title(), SafeText.printableWords(each.group()), effect.period(),
-            EffectRows.hz(each.changeHz()),
+            each.zeroByConstruction() ? EffectRows.BY_CONSTRUCTION : EffectRows.hz(each.changeHz()),
             brain + " " + rows.footnote(each));
       }
     }
@@ -111,7 +111,10 @@ final class PerturbDocument {
   }
 
   private static String answer(List<EffectVerdict> largestFirst) {
-    EffectVerdict largest = largestFirst.getFirst();
+    if (largestFirst.stream().allMatch(EffectVerdict::zeroByConstruction)) {
+      return EffectRows.allByConstruction(largestFirst.stream().map(EffectVerdict::group).toList());
+    }
+    EffectVerdict largest = largestFirst.stream().filter(each -> !each.zeroByConstruction()).findFirst().orElseThrow();
     String noise = largest.withinNoise() ? " (within its noise)" : "";
     String brain =
         largest.hasRange() ? " In the recorded brain, it is " + EffectRows.range(List.of(largest)) + " Hz." : switch (largest.reason()) {

@@ -4,7 +4,9 @@ import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ShiftScore;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.NeuronValues;
+import io.entrain.files.SafeText;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
@@ -26,9 +28,19 @@ record PerturbationLimits(Path directory, ExperimentConfig config) {
   private static final String NO_DIFFERENCE =
       "There is no recovery to measure, because the conditions do not differ clearly after the perturbation.";
 
+  private static final String NO_PATH =
+      "The change in %s is zero by construction, because the network has no synapses that lead there from what is perturbed. This says "
+          + "nothing about the brain.";
+  private static final int MAX_NAMED_GROUPS = 8;
+
   List<Warning> warnings(PerturbationResults results, Optional<RecordedTrials> recorded) {
     String title = results.title(recorded) + ": ";
     List<Warning> warnings = new ArrayList<>();
+    List<GroupEffect> unreached = results.judgedGroups().stream().filter(GroupEffect::zeroByConstruction).toList();
+    if (!unreached.isEmpty()) {
+      String groups = SafeText.list(unreached, MAX_NAMED_GROUPS, group -> EffectRows.neurons(group.title()));
+      warnings.add(new Warning(Warning.Kind.ZERO_BY_CONSTRUCTION, title + NO_PATH.formatted(groups)));
+    }
     if (results.recovery().absence().equals(Optional.of(Recovery.Absence.NO_DIFFERENCE))) {
       warnings.add(new Warning(Warning.Kind.NO_RECOVERY, title + NO_DIFFERENCE));
     }

@@ -41,6 +41,8 @@ public record Warning(Kind kind, String message) {
     UNDETERMINED_WEIGHTS,
     /** Recorded trials speak against the effect of a perturbation in the network; its verdict has the reason. */
     DOUBTED_EFFECT,
+    /** No synapses lead from a perturbation to some neurons, so that its effect on them is zero by construction. */
+    ZERO_BY_CONSTRUCTION,
     /** The inputs tell the network its condition after a perturbation, so it has no recovery that would show a memory. */
     BUILT_IN_RECOVERY,
     /** A perturbation has no recovery, because the conditions do not differ after it. */

@@ -237,7 +237,7 @@ public final class PerturbationRunner {
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), ratesHz, units), perturbation.cut(), cutSynapses, controls,
         options.trials(), network.weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()),
-        tasks, perturbation.groups(attributes, units, pairs, sessions),
+        tasks, perturbation.groups(attributes, units, pairs, sessions, new SynapticPaths(intact)),
         sessions, recovery, jump, perturbation.whyUntrained(experiment), units.count());
   }
 

@@ -6,6 +6,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PopulationConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.expression.ValueText;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.input.EventPulses;
 import io.entrain.input.SparseRates;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -277,24 +279,27 @@ record PlannedPerturbation(
    * Measures the groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the
    * first ones by area if the network has several, and at last the perturbed hidden neurons.
    */
-  List<GroupEffect> groups(AttributeTable attributes, RecordedUnits units, List<TrialPairs> tasks, Map<String, int[]> sessions) {
+  List<GroupEffect> groups(
+      AttributeTable attributes, RecordedUnits units, List<TrialPairs> tasks, Map<String, int[]> sessions, SynapticPaths paths) {
+    Lazy<BitSet> reachable = new Lazy<>(() -> cut.map(paths::reachedBy).orElseGet(() -> paths.reachedFrom(neurons)));
+    IntPredicate reached = neuron -> inputs.isPresent() || reachable.get().get(neuron);
     int[] others = others(neurons, units);
     List<GroupEffect> groups = new ArrayList<>();
-    groups.add(GroupEffect.of(others.length == units.count() ? "all" : "others", Kind.OTHERS, others, tasks, sessions));
+    groups.add(GroupEffect.of(others.length == units.count() ? "all" : "others", Kind.OTHERS, others, tasks, sessions, reached));
     int[] own = neurons.stream().filter(neuron -> neuron < units.count()).toArray();
     if (own.length > 0) {
-      groups.add(GroupEffect.of("perturbed", Kind.PERTURBED, own, tasks, sessions));
+      groups.add(GroupEffect.of("perturbed", Kind.PERTURBED, own, tasks, sessions, reached));
     }
     IntFunction<String> area = neuron -> attributes.textOr(TestResults.AREA, neuron, "unknown");
     if (IntStream.range(0, attributes.rows()).mapToObj(area).distinct().count() > 1) {
       for (String name : Arrays.stream(others).mapToObj(area).distinct().sorted().toList()) {
         int[] members = Arrays.stream(others).filter(neuron -> area.apply(neuron).equals(name)).toArray();
-        groups.add(GroupEffect.of(name, Kind.AREA, members, tasks, sessions));
+        groups.add(GroupEffect.of(name, Kind.AREA, members, tasks, sessions, reached));
       }
     }
     int[] hidden = neurons.stream().filter(units::isHidden).toArray();
     if (hidden.length > 0) {
-      groups.add(GroupEffect.of("perturbed hidden", Kind.HIDDEN, hidden, tasks, sessions));
+      groups.add(GroupEffect.of("perturbed hidden", Kind.HIDDEN, hidden, tasks, sessions, reached));
     }
     return groups;
   }

@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests perturbations of small networks: 50 excitatory and 50 inhibitory neurons, 200 ms after the stimulus. */
 class PerturbationRunnerTest {
@@ -84,6 +86,31 @@ class PerturbationRunnerTest {
     }
     assertThat(silenced.perturbation().in(Period.DURING).beyond()).isEqualTo(1);
     assertThat(silenced.sham().in(Period.DURING).beyond()).isLessThan(0.2);
+  }
+
+  private static List<Boolean> zeroByConstruction(PerturbationResults results) {
+    return results.groups().stream().map(GroupEffect::zeroByConstruction).toList();
+  }
+
+  @Test
+  void shouldKnowThatNeuronsWithoutOutgoingSynapsesChangeNoOthers() throws IOException {
+    new SmallExperiment(directory, FEED_FORWARD + "X_bali = 1.5").init();
+    assertThat(zeroByConstruction(test(new Change.Silence("not excitatory"), null, null, pairs(2, 1)))).containsExactly(true, false);
+  }
+
+  @Test
+  void shouldKnowThatACutOfSynapsesWithoutWeightChangesNothing() throws IOException {
+    new SmallExperiment(directory, FEED_FORWARD).init();
+    assertThat(zeroByConstruction(test(new Change.Cut("to.excitatory"), null, null, pairs(2, 1)))).containsExactly(true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {FEED_FORWARD, "wpee = 0, wpie = 0, wpei = 0, wpii = 0"})
+  void shouldMeasureAnEffectOfZeroWherePlasticOrStaticSynapsesCouldCarryOne(String parameters) throws IOException {
+    new SmallExperiment(directory, parameters).init();
+    PerturbationResults results = test(new Change.Drive("excitatory", 0), null, null, pairs(2, 1));
+    assertThat(results.groups().getFirst().changeHz()).isEqualTo(new Estimate(0, 0));
+    assertThat(zeroByConstruction(results)).containsOnly(false);
   }
 
   /** The rate of a leaky integrate-and-fire neuron with a constant input X, a time constant of 10 ms and a refractory period of 0.1 ms. */

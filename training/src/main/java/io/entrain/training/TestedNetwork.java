@@ -160,6 +160,11 @@ public final class TestedNetwork {
     return TargetRates.of(source.directory().path(), experiment, slices(source, experiment), neurons);
   }
 
+  /** The models of ranges of neurons that are together the whole network, with their static synapses. */
+  public Stream<NetworkModel> models() {
+    return slices(source, experiment).map(Experiment::model);
+  }
+
   /** The number of synapses that a cut would remove. */
   public int count(SynapseCut synapses) {
     return slices(source, experiment).mapToInt(slice -> synapses.count(slice.model())).sum();

@@ -185,14 +185,15 @@ public sealed interface JobResult {
    * @param changeHz in the network
    * @param rangeLowHz lower end of the range in the recorded brain
    * @param verdict {@code supported}, {@code doubted} or {@code unchecked}
+   * @param zeroByConstruction whether no synapses lead from the perturbation to the group
    */
   record GroupChange(
       String perturbation, int fold, String group, @Nullable Double rateHz, @Nullable Double changeHz, @Nullable Double rangeLowHz,
-      @Nullable Double rangeHighHz, String verdict, String explanation) {
+      @Nullable Double rangeHighHz, String verdict, String explanation, @Nullable Boolean zeroByConstruction) {
     private static GroupChange of(String perturbation, int fold, EffectVerdict effect) {
       return new GroupChange(
           perturbation, fold, effect.group(), effect.rateHz(), effect.changeHz(), effect.rangeLowHz(),
-          effect.rangeHighHz(), effect.verdict().name().toLowerCase(Locale.ROOT), effect.explanation());
+          effect.rangeHighHz(), effect.verdict().name().toLowerCase(Locale.ROOT), effect.explanation(), effect.zeroByConstruction());
     }
   }
 

@@ -21,10 +21,9 @@ final class PerturbFoldsDocument {
 
   static Document of(PerturbFoldsJob.Result result) {
     List<FoldEffects> bySize = EffectRows.largestFirst(result.effects(), each -> each.changeHz().mean());
-    FoldEffects largest = bySize.getFirst();
     List<Part> parts = result.parts();
     String answer = parts.size() == 1
-        ? "%s %s Hz in the networks.".formatted(EffectRows.change(largest.group(), bySize.size()), EffectRows.hz(largest.changeHz()))
+        ? answer(bySize)
         : "Of the effects of %d perturbations in all fits, %s."
             .formatted(parts.size(), EffectRows.determined(bySize.stream().flatMap(group -> group.verdicts().stream()).toList()));
     Document document = Document.of(
@@ -45,12 +44,20 @@ final class PerturbFoldsDocument {
     return document;
   }
 
+  private static String answer(List<FoldEffects> bySize) {
+    return bySize.stream().filter(each -> !each.zeroByConstruction()).findFirst()
+        .map(largest -> EffectRows.change(largest.group(), bySize.size()) + " " + EffectRows.hz(largest.changeHz()))
+        .map(change -> change + " Hz in the networks.")
+        .orElseGet(() -> EffectRows.allByConstruction(bySize.stream().map(FoldEffects::group).toList()));
+  }
+
   private static void addGroup(String perturbation, FoldEffects group, EffectRows rows, Document document) {
     String name = SafeText.printableWords(group.group());
     long supported = EffectVerdict.countSupported(group.verdicts());
     String reasons = group.verdicts().stream().map(rows::footnote).distinct().sorted().collect(Collectors.joining());
     document.findings().add(
-        4, supported == group.fits().size() ? Tone.GOOD : Tone.DOUBT, perturbation, name, EffectRows.hz(group.changeHz()),
+        4, supported == group.fits().size() ? Tone.GOOD : Tone.DOUBT, perturbation, name,
+        group.zeroByConstruction() ? EffectRows.BY_CONSTRUCTION : EffectRows.hz(group.changeHz()),
         EffectRows.range(group.verdicts()), "in " + supported + " of " + group.fits().size() + " " + reasons);
     Table fits = document.detail(perturbation + ": effect on " + name, EffectRows.header("FOLD, SEED"));
     for (FoldEffects.InFit fit : group.fits()) {

@@ -67,7 +67,8 @@ public final class PerturbationFigures {
   private Figure effects() {
     List<Panel> panels = new ArrayList<>();
     for (GroupEffect group : results.judgedGroups()) {
-      String change = Words.format("%s: %+.1f Hz in the network", group.title(), group.changeHz().mean());
+      String change = group.title() + ": "
+          + (group.zeroByConstruction() ? "zero by construction" : Words.format("%+.1f Hz in the network", group.changeHz().mean()));
       List<Series> rates = rates(group.meanOverTasks(GroupCounts::aloneHz), group.meanOverTasks(GroupCounts::changedHz));
       panels.add(marked(Panel.fromZero(change, x, "mean rate (Hz)", shaded(rates)), IntStream.range(0, results.tasks().size())));
     }

@@ -112,7 +112,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
     effect.set(
         "fits", ReportData.table(fits).retain(
             "directory", "rate_hz", "change_hz", "low_hz", "high_hz", "range_low_hz", "range_high_hz", "verdict", "verdict_text",
-            "explanation"));
+            "explanation", "zero_by_construction"));
   }
 
   /** The perturbation with the ids of its units, and with its period, which only the tables of the single fits have. */

@@ -47,7 +47,7 @@ public final class FoldTables {
   public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz");
+        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz", VerdictTable.BY_CONSTRUCTION);
     Map<Path, String> releases = new HashMap<>();
     for (FoldEffects group : groups) {
       for (FoldEffects.InFit fit : group.fits()) {
@@ -56,7 +56,7 @@ public final class FoldTables {
             group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
             fit.checkpointLoop(), fit.weightsDigest(), VerdictTable.cells(effect),
             releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no",
-            effect.rangeLowHz(), effect.rangeHighHz());
+            effect.rangeLowHz(), effect.rangeHighHz(), effect.zeroByConstruction() ? "yes" : "no");
       }
     }
     Path file = PerturbationResultsFile.file(directory, choice, EFFECTS_SUFFIX);

@@ -14,6 +14,9 @@ import java.util.Optional;
 
 /** The verdicts on the effects of a perturbation as a CSV file, with a row for each group of neurons. */
 public final class VerdictTable {
+  /** The column that says whether a change is zero by construction. */
+  static final String BY_CONSTRUCTION = "zero_by_construction";
+
   private VerdictTable() {}
 
   /**
@@ -26,14 +29,15 @@ public final class VerdictTable {
       String recordingSha256) {
     CsvTable table = new CsvTable(
         "perturbation", "from_ms", "to_ms", "checkpoint_loop", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict",
-        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned", "range_low_hz", "range_high_hz");
+        "reason", "explanation", WeightsId.DIGEST, "recording_sha256", "simulated_trials", "learned", "range_low_hz", "range_high_hz",
+        BY_CONSTRUCTION);
     double originMs = recorded.map(RecordedTrials::startMs).orElse(0.0);
     for (EffectVerdict each : verdicts) {
       table.add(
           results.choice().change().text(), originMs + results.fromMs(),
           originMs + results.toMs(), results.checkpointLoop(), each.group(), cells(each), each.explanation(),
           results.weights().digest(), recordingSha256, results.trials(), each.learned() ? "yes" : "no", each.rangeLowHz(),
-          each.rangeHighHz());
+          each.rangeHighHz(), each.zeroByConstruction() ? "yes" : "no");
     }
     return table.write(PerturbationResultsFile.file(directory, results.choice(), PerturbationResultsFile.VERDICTS_SUFFIX));
   }
@@ -42,13 +46,12 @@ public final class VerdictTable {
   public static Path writeSessions(PerturbationResults results, List<SessionEffect> effects, Path directory) {
     CsvTable table = new CsvTable(
         "session", "group", "neurons", "rate_hz", "change_hz", "low_hz", "high_hz", "verdict", "reason", "learned", WeightsId.LOOP,
-        WeightsId.DIGEST, "range_low_hz", "range_high_hz");
+        WeightsId.DIGEST, "range_low_hz", "range_high_hz", BY_CONSTRUCTION);
     for (SessionEffect row : effects) {
       EffectVerdict each = row.effect();
       table.add(
           row.session(), each.group(), cells(each), each.learned() ? "yes" : "no", results.checkpointLoop(), results.weights().digest(),
-          each.rangeLowHz(),
-          each.rangeHighHz());
+          each.rangeLowHz(), each.rangeHighHz(), each.zeroByConstruction() ? "yes" : "no");
     }
     return table.write(PerturbationResultsFile.file(directory, results.choice(), "-sessions.csv"));
   }

@@ -1,4 +1,7 @@
 "use strict";
+/** Stands in place of a change that no synapses can carry. */
+const BY_CONSTRUCTION = "0 by construction";
+
 /** The range of an effect in the recorded brain, from the cells of its ends. */
 const brainRange = (low, high) => low === "" ? "–" : `${fixed(Number(low), 2)} to ${fixed(Number(high), 2)}`;
 
@@ -14,7 +17,8 @@ const Perturbations = () => {
   const rows = data.perturbations.flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
-      hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`, brainRange(table.range_low_hz[row], table.range_high_hz[row]),
+      ...table.zero_by_construction?.[row] === "yes" ? [BY_CONSTRUCTION, "–"] : [hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`],
+      brainRange(table.range_low_hz[row], table.range_high_hz[row]),
       html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>${
         !table.document.answer && `: ${withFlags(table.explanation[row])}`}`];
   }));

@@ -52,8 +52,9 @@ const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h
     rows=${data.effects.map(effect => {
       const { fits, change_hz: change } = effect;
       const texts = fits.verdict_text.map((text, row) => `${text}: ${fits.explanation[row]}`);
-      return [effect.title, effect.group, fixed(mean(fits.rate_hz.map(Number)), 2), `${fixed(change.mean, 2)} ± ${fixed(change.error, 2)}`,
-        fits.change_hz.map(hz => fixed(hz === "" ? null : Number(hz), 2)).join(", "),
+      return [effect.title, effect.group, fixed(mean(fits.rate_hz.map(Number)), 2),
+        ...fits.zero_by_construction?.every(cell => cell === "yes") ? [BY_CONSTRUCTION, "–"] : [
+          `${fixed(change.mean, 2)} ± ${fixed(change.error, 2)}`, fits.change_hz.map(hz => fixed(hz === "" ? null : Number(hz), 2)).join(", ")],
         tally(fits.range_low_hz.map((low, row) => brainRange(low, fits.range_high_hz[row]))).map(([range]) => range).join(", "),
         html`${disagreements(effect).map(what => html`<div><b>The fits disagree on the ${what}.</b></div>`)}
           ${tally(texts).map(([text, count]) => html`<div class=${"verdict " + fits.verdict[texts.indexOf(text)]}>${text} (${count} of ${texts.length})</div>`)}`];

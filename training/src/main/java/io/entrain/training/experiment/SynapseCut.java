@@ -54,6 +54,11 @@ public final class SynapseCut {
     return tonicWeights;
   }
 
+  /** Whether a synapse between these neurons is cut, if there is one. */
+  public boolean includes(int source, int target) {
+    return condition.holds(source, target);
+  }
+
   /** The fraction of the targets to which a neuron may have no synapse. */
   public double fraction(int source, int[] targets) {
     return Arrays.stream(targets).filter(target -> condition.holds(source, target)).count() / (double) targets.length;
