@@ -110,16 +110,21 @@ record PlannedPerturbation(
           "%s: ends before the recorded trials begin, %s ms after %s, so its effect cannot be measured; end it later with --to"
               .formatted(choice, ValueText.plain(trials.get().startMs()), trials.get().event()));
     }
-    if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= units.count() && last == time.steps()) {
-      throw new ConfigException(
-          "%s %s: holds for all %sneurons, so none is left to show an effect; end it earlier with --to, to see whether they recover"
-              .formatted(option, condition, units.hiddenCount() > 0 ? "recorded " : ""));
-    }
     if (pattern != null) {
       int steps = last - patternBegin(choice, time) + 1;
       pattern.factors().require(pattern.factors().rows() <= steps, "must have at most " + steps + " rows, one for each step of the drive");
     }
     return new PlannedPerturbation(choice, neurons, Optional.empty(), Optional.empty(), first, last, columns);
+  }
+
+  /** Refuses a silence that leaves no neuron and no time in which it could have an effect. */
+  void requireOthers(ExperimentConfig config) {
+    RecordedUnits units = RecordedUnits.of(config);
+    if (choice.change() instanceof Change.Silence && neurons.nextClearBit(0) >= units.count() && last == config.time().steps()) {
+      throw new ConfigException(
+          "%s: holds for all %sneurons, so none is left to show an effect; end it earlier with --to, to see whether they recover"
+              .formatted("--" + choice.change().text(), units.hiddenCount() > 0 ? "recorded " : ""));
+    }
   }
 
   private static @Nullable DrivePattern pattern(PerturbationChoice choice) {

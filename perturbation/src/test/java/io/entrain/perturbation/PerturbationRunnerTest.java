@@ -204,6 +204,23 @@ class PerturbationRunnerTest {
   }
 
   @Test
+  void shouldKnowTheNumberOfAllTrialsWithControlsAndDrawsFromTheFirstOne() throws IOException {
+    new SmallExperiment(directory, "stim_on = 0 ms, tau_plas = 200 ms");
+    LocalExperiment.open(directory).init(new InitOptions(2, null, 2), ProgressListener.NONE);
+    List<PerturbationChoice> choices =
+        List.of(new PerturbationChoice("", new Change.Silence("10%"), 0.0, 5.0), new PerturbationChoice("", new Change.Silence("1"), 0.0, 5.0));
+    List<Long> totals = new ArrayList<>();
+    List<PerturbationResults> results = new ArrayList<>();
+
+    new PerturbationRunner(
+        LocalExperiment.open(directory), new PerturbationOptions(10, 1, null, 2, null, null, null, null), (_, _, total) -> totals.add(total))
+        .run(choices, (tested, _) -> results.add(tested));
+
+    assertThat(results.getFirst().recovery().draws()).hasSize(8);
+    assertThat(totals).containsOnly((long) totals.size());
+  }
+
+  @Test
   void shouldNotLeaveEarlierVerdictsBesideNewResults() throws IOException {
     new SmallExperiment(directory, "").init();
     Change half = new Change.Silence("50%");
