@@ -14,7 +14,7 @@ from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Seque
 import h5py
 import numpy as np
 
-from . import alignment, arguments, atomic_file, checkpoints, command, data, stored
+from . import alignment, arguments, batches, atomic_file, checkpoints, command, data, stored
 from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
@@ -337,11 +337,15 @@ class Experiment:
         are those of ``entrain perturb``.
         """
         given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, "cut": cut, **options}
+        if given.get("each"):
+            raise EntrainError("each: call screen(), which returns the matrix of the effects")
         with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
             # Spikes and potentials are read later, so they need a folder of the user.
             if passed["signals"] and not any(passed.get(name) for name in ("save_in", "spikes", "record")):
                 passed["save_in"] = folder
             shown, *_ = command.run("perturb", self.directory, *command.options(passed, joined=True))
+            if Path(shown.files[0]).parent.name == "scans":
+                return PerturbationResults._of_scan(Path(shown.files[0]), alignment.of(self.directory), shown.name)[0]
             return PerturbationResults(shown.files[0], shown.warnings, shown.effects, alignment.of(self.directory), shown.sessions)
 
     def scan(
@@ -367,7 +371,7 @@ class Experiment:
 
         The numbers of ``drive`` multiply a ``drive_pattern``, if there is one.
 
-        Each perturbation is stored as soon as it is complete. A repeated call simulates all of them again.
+        The scan is stored in one file when all of it is complete. A repeated call simulates all of it again.
 
         >>> network.scan(silence=["area == 'A'", "area == 'B'"], during_s=[(0, 0.4), (0.2, 0.6), (0.4, 0.8)]).plot()
         >>> network.scan(drive=("type == 'inh'", [0.1, 0.2, 0.4]), during_s=(0.2, 0.6)).to_pandas()
@@ -452,18 +456,23 @@ class Experiment:
 
     @property
     def perturbations(self) -> List[str]:
-        """The names of the stored perturbations."""
-        return sorted(file.stem for file in self._ready().glob("perturbations/*.h5"))
+        """The names of the stored perturbations, also of those in scans."""
+        return sorted({*(file.stem for file in self._ready().glob("perturbations/*.h5")), *batches.scanned(self.directory)})
 
     def perturbation(self, name: str) -> PerturbationResults:
         """Opens a stored perturbation. Warns if it is not one of the default checkpoint, and fails if its weights were replaced since.
 
-        ``name``: one of ``perturbations``, as the ``name`` of a result has it.
+        ``name``: one of ``perturbations``, as the ``name`` of a result has it. If several calls have simulated it, the last one counts.
         """
         if name not in self.perturbations:
             known = ", ".join(self.perturbations) or "there are none"
             raise EntrainError(f"name = {name!r}: must be one of the perturbations in {self.directory}: {known}")
-        file = self.directory / "perturbations" / f"{name}.h5"
+        file, scan = self.directory / "perturbations" / f"{name}.h5", batches.scanned(self.directory).get(name)
+        if scan is not None and not (file.exists() and file.stat().st_mtime_ns >= scan.stat().st_mtime_ns):
+            with command.reading(scan):
+                stored.check(self.directory, f"scans/{scan.name}")
+                found = PerturbationResults._of_scan(scan, alignment.of(self.directory), name)
+            return found[0] if found else self.perturbation(name)  # another call has just replaced the scan
         with command.reading(file):
             stored.check(self.directory, f"perturbations/{name}-verdicts.csv")
             return PerturbationResults._stored(file, alignment.of(self.directory))

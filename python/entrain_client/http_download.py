@@ -151,6 +151,8 @@ def _left_over(new: List[str], only_local: List[str], target: Path) -> List[str]
             pattern = f"{re.escape(stem)}({_OF_PERTURBATION})"
             scans = (each for each in only_local if each.startswith(folder) and each.endswith("-scan.txt"))
             left.update(scan for scan in scans if stem.encode() in (target / scan).read_bytes().splitlines())
+        elif f"/{folder}".endswith(("/scans/", "/screens/")) and name.endswith(".h5"):
+            pattern = f"{re.escape(name.removesuffix('.h5'))}(-sessions)?{_TABLE_OR_FIGURE}"
         if pattern:
             left.update(filter(re.compile(f"{re.escape(folder)}({pattern})").fullmatch, only_local))
     return sorted(left)

@@ -16,10 +16,13 @@ _MAX_KEPT_BYTES = 32 << 20
 class KeptFile:
     """An HDF5 file as it is now, which may be missing. It never gives the content of a later one."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, written: bool = True) -> None:
+        """``written``: whether the result has this file at all; otherwise it may be that of another call."""
         self.path = path.absolute()
         self._content: Optional[bytes] = None
         self._version: Optional[Tuple[int, int, int]] = None
+        if not written:
+            return
         try:
             with path.open("rb") as source:
                 found = os.fstat(source.fileno())

@@ -9,6 +9,7 @@ import numpy as np
 
 from . import display, stored
 from .alignment import Alignment, read_json
+from .batches import stored_json, texts
 from .command import EntrainError
 from .document import Document, document_of
 from .identifiers import by_index
@@ -183,54 +184,72 @@ class PerturbationResults:
         self, file: str, warnings: Sequence[Record] = (), verdicts: Sequence[Record] = (), alignment: Alignment = Alignment(),
         sessions: Sequence[Record] = (),
     ) -> None:
-        self.warnings = list(warnings)
-        self.verdicts = Verdicts(verdicts)
-        self.sessions = Verdicts(Record(session=row.session, **row.effect) for row in sessions)
-        with h5py.File(file, "r") as source:
-            perturbation = source.attrs["perturbation"]
-            self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
-            self.pairs = int(source.attrs["trials"])
-            self._origin = _origin(source)
-            self.neurons: np.ndarray = by_index(source["neurons"][:])
-            self.edges_ms: np.ndarray = source["bin_edges_ms"][:]
-            self.rates_hz: np.ndarray = source["rate_hz"][:]
-            self.change_hz: np.ndarray = source["change_hz"][:]
-            self.change_error_hz: np.ndarray = source["change_error_hz"][:]
-            self.mean_rate_hz: np.ndarray = source["mean_rate_hz"][:]
-            self.mean_change_hz: np.ndarray = source["mean_change_hz"][:]
-            self.mean_change_error_hz: np.ndarray = source["mean_change_error_hz"][:]
-            self.beyond: np.ndarray = source["beyond"][:]
-            self.period_beyond: np.ndarray = source["period_beyond"][:]
-            self.period_change_hz: np.ndarray = source["period_change_hz"][:]
-            self.correlation_alone: np.ndarray = source["correlation_alone"][:]
-            self.correlation_changed: np.ndarray = source["correlation_changed"][:]
-            self.half_time_ms: np.ndarray = source["half_time_ms"][:]
-            self.other_task: np.ndarray = source["other_task"][:]
-            self.position: np.ndarray = source["position"][:]
-            self.position_error: np.ndarray = source["position_error"][:]
-            self.period_position: np.ndarray = source["period_position"][:]
-            self.nearer_other_alone: np.ndarray = source["nearer_other_alone"][:]
-            self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
-            self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
-            self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
-            self.recovery_course_error = np.array(source.get("recovery_course_error", np.full(len(self.edges_ms) - 1, np.nan)))
-            period_s = alignment.seconds(np.array(source.get("recovery_period_ms", (np.nan, np.nan))))
-            self.recovery_during_s = None if np.isnan(period_s[0]) else (float(period_s[0]), float(period_s[1]))
-            self.recovery_draws = np.array(source.get("recovery_draws", ()))
-            jump = source.get("time_jump")
-            self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
+        path = Path(file)
+        review = Record(read_json(path.with_suffix(".json")), warnings=warnings, effects=verdicts, sessions=sessions)
+        with h5py.File(path, "r") as source:
+            self._read(source, path, review, alignment)
+        self.during_s = _period_s(path.with_name(f"{self.name}-verdicts.csv"))
+
+    def _read(self, source: h5py.Group, file: Path, review: Record, alignment: Alignment) -> None:
+        """``file``: the one that the perturbation has, or would have, by itself."""
+        self.warnings: List[Record] = [*review.warnings, *review.get("caveats", ())]
+        self.verdicts = Verdicts(review.effects)
+        self.sessions = Verdicts(Record(session=row.session, **row.effect) for row in review.sessions)
+        perturbation = source.attrs["perturbation"]
+        self.perturbation: str = perturbation.decode() if isinstance(perturbation, bytes) else perturbation
+        self.pairs = int(source.attrs["trials"])
+        self._origin = _origin(source)
+        self.neurons: np.ndarray = by_index(source["neurons"][:])
+        self.edges_ms: np.ndarray = source["bin_edges_ms"][:]
+        self.rates_hz: np.ndarray = source["rate_hz"][:]
+        self.change_hz: np.ndarray = source["change_hz"][:]
+        self.change_error_hz: np.ndarray = source["change_error_hz"][:]
+        self.mean_rate_hz: np.ndarray = source["mean_rate_hz"][:]
+        self.mean_change_hz: np.ndarray = source["mean_change_hz"][:]
+        self.mean_change_error_hz: np.ndarray = source["mean_change_error_hz"][:]
+        self.beyond: np.ndarray = source["beyond"][:]
+        self.period_beyond: np.ndarray = source["period_beyond"][:]
+        self.period_change_hz: np.ndarray = source["period_change_hz"][:]
+        self.correlation_alone: np.ndarray = source["correlation_alone"][:]
+        self.correlation_changed: np.ndarray = source["correlation_changed"][:]
+        self.half_time_ms: np.ndarray = source["half_time_ms"][:]
+        self.other_task: np.ndarray = source["other_task"][:]
+        self.position: np.ndarray = source["position"][:]
+        self.position_error: np.ndarray = source["position_error"][:]
+        self.period_position: np.ndarray = source["period_position"][:]
+        self.nearer_other_alone: np.ndarray = source["nearer_other_alone"][:]
+        self.nearer_other_changed: np.ndarray = source["nearer_other_changed"][:]
+        self.recovery, self.recovery_error = map(float, source.get("recovery", (np.nan, np.nan)))
+        self.recovery_course = np.array(source.get("recovery_course", np.full(len(self.edges_ms) - 1, np.nan)))
+        self.recovery_course_error = np.array(source.get("recovery_course_error", np.full(len(self.edges_ms) - 1, np.nan)))
+        period_s = alignment.seconds(np.array(source.get("recovery_period_ms", (np.nan, np.nan))))
+        self.recovery_during_s = None if np.isnan(period_s[0]) else (float(period_s[0]), float(period_s[1]))
+        self.recovery_draws = np.array(source.get("recovery_draws", ()))
+        jump = source.get("time_jump")
+        self.time_jump: Optional[Record] = None if jump is None else Record(share=float(jump[0]), ahead_ms=float(jump[1]))
         self.times_ms: np.ndarray = (self.edges_ms[1:] + self.edges_ms[:-1]) / 2
         self.times_s = alignment.seconds(self.edges_ms[:-1])
         self.task_names = alignment.task_names(len(self.rates_hz))
         self.unit_ids = alignment.unit_ids(self.rates_hz.shape[2])
-        self.name = Path(file).stem
-        self.during_s = _period_s(Path(file).with_name(f"{self.name}-verdicts.csv"))
+        self.name = file.stem
         self._alignment = alignment
-        self._file = Path(file)
-        self._spikes, self._intracellular = (KeptFile(self._file.with_suffix("") / name) for name in ("spikes.h5", "intracellular.h5"))
-        review = read_json(self._file.with_suffix(".json"))
-        self.warnings += review.get("caveats", ())
+        self._file = file
+        self._spikes, self._intracellular = (
+            KeptFile(file.with_suffix("") / name, bool(source.attrs.get("has_trials", True))) for name in ("spikes.h5", "intracellular.h5"))
         self.document: Optional[Document] = document_of(review)
+
+    @classmethod
+    def _of_scan(cls, file: Path, alignment: Alignment, only: Optional[str] = None) -> List["PerturbationResults"]:
+        """Reads the perturbations in the file of a scan, or only the one with this name."""
+        effects = []
+        with h5py.File(file, "r") as scan:
+            for row, name in enumerate(texts(scan["scanned"]), 1):
+                if only in (None, name):
+                    source, effect = scan[str(row)], cls.__new__(cls)
+                    effect._read(source, file.parents[1] / "perturbations" / f"{name}.h5", stored_json(source["review"]), alignment)
+                    effect.during_s = (float(source["period_s"][0]), float(source["period_s"][1]))
+                    effects.append(effect)
+        return effects
 
     @classmethod
     def _stored(cls, file: Path, alignment: Alignment) -> "PerturbationResults":
@@ -316,9 +335,9 @@ class PerturbationResults:
         return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax, course)
 
 
-def _origin(source: h5py.File) -> Tuple[object, ...]:
+def _origin(source: h5py.Group) -> Tuple[object, ...]:
     """What the results of a perturbation have in common with its spikes."""
-    return tuple(source.attrs.get(name) for name in ("trials", "checkpoint_loop", "weights_digest", "parameters_digest"))
+    return tuple(source.file.attrs.get(name) for name in ("trials", "checkpoint_loop", "weights_digest", "parameters_digest"))
 
 
 def _period_s(verdicts: Path) -> Optional[Tuple[float, float]]:

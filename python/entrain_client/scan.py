@@ -29,7 +29,7 @@ class Scan:
     them, too. ``warnings``: those of all effects.
 
     ``table``: a row for each perturbation and ``group`` of neurons, with the entries of its verdict, and with the ``recovery`` and its
-    ``recovery_error``. Its other columns are the ``name`` of the stored perturbation, its ``kind``, the neurons, synapses, event or mixture
+    ``recovery_error``. Its other columns are the ``name`` of the perturbation, its ``kind``, the neurons, synapses, event or mixture
     (``target``), the ``current``, ``shift_ms`` or ``strength``, the times ``from_s`` and ``to_s``, and in a cross-validation the ``fold``
     and the ``seed``.
     """
@@ -49,18 +49,20 @@ class Scan:
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"], name: str = "scan") -> "Scan":  # noqa: A003
-        """Opens a complete scan of a network or of a cross-validation. Fails if its weights or a perturbation were replaced since.
+        """Opens a complete scan of a network or of a cross-validation. Fails if its weights were replaced since.
 
         ``name``: that of the scan; for ``entrain perturb --perturbations``, that of the file without ``.csv``.
         """
         files: Set[Path] = set()
-        while True:  # all files must be held at once, but only the lists say which they are
+        while True:  # all files must be held at once, but only a list of perturbations says which they are
             with command.reading(*files):
                 held, files = files, _main_files(Path(directory), name)
                 if files <= held:
                     scan = _read(Path(directory), name)
-                    for effect in scan.effects:
-                        stored.check(effect._file.parents[1], f"perturbations/{effect.name}-verdicts.csv")
+                    for file in sorted(files):
+                        if file.suffix == ".h5" and file.exists():
+                            listed = f"scans/{file.name}" if file.parent.name == "scans" else f"perturbations/{file.stem}-verdicts.csv"
+                            stored.check(file.parents[1], listed)
                     return scan
 
     def __len__(self) -> int:
@@ -155,6 +157,8 @@ class Scan:
 
 def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[str, Any], options: Mapping[str, object]) -> Scan:
     """Scans a network, or each fit of a cross-validation. ``given``: the changes, and ``during_s``."""
+    if options.get("each"):
+        raise EntrainError("each: a scan takes a list of neurons; screen() perturbs each neuron in turn")
     if "during" in options:
         raise EntrainError("during: a scan takes its periods as during_s, in seconds or as texts such as 'go+100ms'")
     network = scan_request.networks(directory)[0][1]
@@ -165,31 +169,38 @@ def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[s
 
 
 def _main_files(directory: Path, name: str) -> Set[Path]:
-    """The lists of a scan, which are missing while it is replaced, and the perturbations in them."""
+    """The file of a scan in each network. A stored scan may also be a list of perturbations, each of which has its own files."""
     files = set()
     for _, network in scan_request.networks(directory):
-        listed = network / "perturbations" / f"{name}-scan.txt"
-        if listed.parent.is_dir():
-            files.add(listed)
+        file, listed = network / "scans" / f"{name}.h5", network / "perturbations" / f"{name}-scan.txt"
+        if file.parent.is_dir():
+            files.add(file)
+        if not file.exists():
             with suppress(FileNotFoundError):
                 files.update(listed.with_name(f"{each}.h5") for each in listed.read_text(encoding="utf-8").splitlines())
     return files
 
 
 def _read(directory: Path, name: str, saved_in: Any = None) -> Scan:
-    effects, listed = [], []
+    effects, contents = [], []
     for fit, network in scan_request.networks(directory):
-        folder = Path(saved_in or network, "perturbations")
-        if not (folder / f"{name}-scan.txt").is_file():
-            known = ", ".join(sorted(file.name.removesuffix("-scan.txt") for file in folder.glob("*-scan.txt"))) or "there are none"
-            cause = "A scan is no longer complete once a later call has replaced one of its perturbations; repeat it then."
-            raise EntrainError(f"name = {name!r}: must be one of the complete scans in {network}: {known}. {cause}")
-        listed.append((folder / f"{name}-scan.txt").read_text(encoding="utf-8").splitlines())
-        if listed[-1] != listed[0]:
+        own = _read_network(Path(saved_in or network), name, alignment.of(network))
+        contents.append([(effect.name, effect.perturbation, effect.pairs) for effect in own])
+        if contents[-1] != contents[0]:
             raise EntrainError(f"{network}: has another scan with the name {name!r} than the first fit; repeat the scan of {directory}")
-        aligned = alignment.of(network)
-        effects += [(fit, PerturbationResults._stored(folder / f"{each}.h5", aligned)) for each in listed[-1]]
+        effects += [(fit, effect) for effect in own]
     return Scan(effects)
+
+
+def _read_network(folder: Path, name: str, aligned: alignment.Alignment) -> List[PerturbationResults]:
+    file, listed = folder / "scans" / f"{name}.h5", folder / "perturbations" / f"{name}-scan.txt"
+    if file.is_file():
+        return PerturbationResults._of_scan(file, aligned)
+    if listed.is_file():
+        names = listed.read_text(encoding="utf-8").splitlines()
+        return [PerturbationResults._stored(listed.with_name(f"{each}.h5"), aligned) for each in names]
+    known = {each.stem for each in file.parent.glob("*.h5")} | {each.name[: -len("-scan.txt")] for each in listed.parent.glob("*-scan.txt")}
+    raise EntrainError(f"name = {name!r}: must be one of the complete scans in {folder}: {', '.join(sorted(known)) or 'there are none'}")
 
 
 def _variables(effect: PerturbationResults) -> Dict[str, object]:

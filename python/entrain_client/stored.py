@@ -19,7 +19,8 @@ SIMULATED = ".simulated"
 def state(directory: Path, file: str) -> Record:
     """What ``entrain results`` says of a file: its ``state`` and a ``message``. A file that it does not list counts as current."""
     # Perturbations are no part of the version, because they leave all other results as they are.
-    verdicts = _stamps(directory, "perturbations/*-verdicts.csv") if file.startswith("perturbations/") else ()
+    perturbed = file.startswith(("perturbations/", "scans/", "screens/"))
+    verdicts = _stamps(directory, "perturbations/*-verdicts.csv", "scans/*.h5", "screens/*.h5") if perturbed else ()
     return _listed(directory, version(directory) + verdicts).get(file, Record(state="current", message=""))
 
 

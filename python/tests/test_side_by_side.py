@@ -270,8 +270,7 @@ class StoredResultsTest(InFolder):
     def test_should_open_the_files_of_one_scan(self) -> None:
         plain().scan(2, silence=[[2], [3]])
         self.assert_one_result(
-            lambda: entrain.Scan.open("plain"), lambda: plain().perturb(3, silence=[3]), results_module, "KeptFile",
-            "a later call has replaced one of its perturbations")
+            lambda: entrain.Scan.open("plain"), lambda: plain().scan(3, silence=[[3]]), results_module, "KeptFile")
 
     def test_should_open_the_tables_of_one_comparison(self) -> None:
         entrain.fit("fitted", convert("session.h5"), **FIT)

@@ -7,6 +7,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
 import io.entrain.job.PerturbJob;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.metrics.TestResultsFile;
 import java.io.BufferedInputStream;
@@ -140,14 +141,16 @@ final class CommandServer {
     return ExitCode.OK;
   }
 
-  /** The result with this main file: a test and what follows from it, a perturbation, or the list of a scan. */
+  /** The result with this main file: a test and what follows from it, a perturbation, a scan or a screen. */
   private static HeldResults.Name resultWith(Path file) {
     Path folder = Directories.of(file);
     String name = String.valueOf(file.getFileName());
     if (name.equals(TestResultsFile.NAME)) {
       return HeldResults.Name.resultsIn(folder);
     }
-    return name.endsWith(".h5") ? PerturbJob.heldName(Directories.of(folder), name.replaceFirst("\\.h5$", "")) : HeldResults.Name.of(file);
+    return name.endsWith(".h5") && BatchFolder.of(file).isEmpty()
+        ? PerturbJob.heldName(Directories.of(folder), name.replaceFirst("\\.h5$", ""))
+        : HeldResults.Name.of(file);
   }
 
   private int release() {

@@ -1,6 +1,7 @@
 package io.entrain.client;
 
 import io.entrain.files.Directories;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.TestRunner;
@@ -53,7 +54,7 @@ record WholeResults(Path staging, Path directory) {
       case "comparison.csv" -> ResultFiles.COMPARISON.in(folder);
       case ProvenanceFile.FIT_SUMMARY -> ResultFiles.FIT.in(folder);
       case "sweep.csv" -> ResultFiles.SWEEP_FIGURE.in(folder);
-      default -> List.of();
+      default -> BatchFolder.of(file).map(kind -> kind.dependentFiles(file)).orElse(List.of());
     };
     return files.stream().filter(other -> !other.equals(file)).toList();
   }

@@ -45,7 +45,7 @@ class ReplacedResultsIT {
   }
 
   @Test
-  void shouldRemoveTheScansAndComparisonsOfAReplacedPerturbation() throws IOException {
+  void shouldRemoveTheListsOfScansAndComparisonsOfAReplacedPerturbation() throws IOException {
     Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
     succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
     Path stored = data.resolve("perturbations");
@@ -57,18 +57,19 @@ class ReplacedResultsIT {
     Files.writeString(other.resolve("comparison-areas.csv"), "mine");
     Files.writeString(stored.resolve("notes-scan.txt"), "to be repeated:\nfirst\n");
     Files.writeString(stored.resolve("unaffected-scan.txt"), "second\n");
+    Files.writeString(stored.resolve("listed-scan.txt"), "first\nsecond\n");
     Path one = Files.writeString(folder.resolve("one.csv"), "name,silence\nfirst,1\n");
     succeed("perturb", data, "--perturbations", one, "-n", 3, "-t", 1, "--no-plot");
     assertThat(Directories.names(stored)).filteredOn(name -> name.endsWith("-scan.txt"))
-        .containsExactly("notes-scan.txt", "one-scan.txt", "unaffected-scan.txt");
+        .containsExactly("notes-scan.txt", "unaffected-scan.txt");
     assertThat(comparisons).noneMatch(Files::exists);
     assertThat(other.resolve("comparison-areas.csv")).exists();
   }
 
   @Test
-  void shouldKeepAScanAsLongAsItsNumbersAndVerdictsAreTheSame() throws IOException {
-    Path table = Files.writeString(folder.resolve("one.csv"), "silence\n1\n");
-    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
+  void shouldKeepTheListOfAScanAsLongAsItsNumbersAndVerdictsAreTheSame() throws IOException {
+    succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--no-plot");
+    Files.writeString(data.resolve("perturbations/one-scan.txt"), "silence-1\n");
     succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--no-plot", "--spikes", "all");
     assertThat(data.resolve("perturbations/one-scan.txt")).exists();
     Files.writeString(data.resolve("perturbations/silence-1-verdicts.csv"), "perturbation,from_ms\nother,0\n");
@@ -77,14 +78,34 @@ class ReplacedResultsIT {
   }
 
   @Test
-  void shouldNotListAnInterruptedScanAsComplete() throws IOException {
+  void shouldStoreAScanInFilesThatDoNotGrowWithItsRows() throws IOException {
+    Path table = Files.writeString(folder.resolve("dose.csv"), "drive\n1:5: 0.1\n1:5: 0.2\n1:5: 0.3\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--format", "svg");
+    assertThat(Directories.names(data.resolve("scans"))).containsExactlyInAnyOrder("dose.h5", "dose.csv", "dose.svg");
+    assertThat(data.resolve("perturbations")).doesNotExist();
+  }
+
+  @Test
+  void shouldReplaceAScanWithItsFigureAndItsList() throws IOException {
+    succeed("perturb", data, "--silence", 1, "-n", 2, "-t", 1, "--no-plot");
+    Path list = Files.writeString(data.resolve("perturbations/one-scan.txt"), "silence-1\n");
+    Path table = Files.writeString(folder.resolve("one.csv"), "silence\n2\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--format", "svg");
+    succeed("perturb", data, "--perturbations", table, "-n", 3, "-t", 1, "--no-plot");
+    assertThat(Directories.names(data.resolve("scans"))).containsExactlyInAnyOrder("one.h5", "one.csv");
+    assertThat(list).doesNotExist();
+  }
+
+  @Test
+  void shouldKeepTheEarlierScanWholeIfALaterOneIsInterrupted() throws IOException {
     Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
     succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");
+    byte[] earlier = Files.readAllBytes(data.resolve("scans/two.h5"));
     Files.writeString(data.resolve("perturbations/second"), "is in the way of the folder for the spikes");
     assertThat(CommandRun.of("perturb", data, "--perturbations", table, "-n", 3, "-t", 1, "--no-plot", "--spikes", "all").code())
         .isNotZero();
     assertThat(data.resolve("perturbations/first/spikes.h5")).exists();
-    assertThat(data.resolve("perturbations/two-scan.txt")).doesNotExist();
+    assertThat(data.resolve("scans/two.h5")).hasBinaryContent(earlier);
   }
 
   @Tag("slow")

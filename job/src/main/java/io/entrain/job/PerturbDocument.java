@@ -21,6 +21,7 @@ import io.entrain.result.Document;
 import io.entrain.result.Table;
 import io.entrain.result.Words;
 import io.entrain.result.figure.PerturbationFigures;
+import io.entrain.result.figure.ScanFigure;
 import io.entrain.result.table.PerturbationTables;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.verdict.EffectVerdict;
@@ -87,10 +88,10 @@ final class PerturbDocument {
   }
 
   /** An overview of several perturbations. The details and figures of each are in a separate result. */
-  static Document of(List<PerturbJob.Effect> effects, List<Warning> warnings) {
+  static Document ofScan(String name, List<PerturbJob.Effect> effects, List<Warning> warnings) {
     List<EffectVerdict> verdicts = effects.stream().flatMap(effect -> effect.verdicts().stream()).toList();
     Document document = Document.of(
-        "Of the effects of " + effects.size() + " perturbations, " + EffectRows.determined(verdicts) + ".", "",
+        "Of the effects of " + Words.counted(effects.size(), "perturbation") + ", " + EffectRows.determined(verdicts) + ".", "",
         "PERTURBATION", "GROUP", "TIME (s)", "NETWORK (Hz)", "IN THE BRAIN");
     EffectRows rows = new EffectRows(document);
     for (PerturbJob.Effect effect : effects) {
@@ -107,6 +108,7 @@ final class PerturbDocument {
       recovery(effect).ifPresent(text -> document.note("Recovery after " + title + ": " + text));
     }
     rows.addWarnings(warnings);
+    document.figures().add(ScanFigure.of(name, effects.stream().map(PerturbJob.Effect::results).toList(), effects.getFirst().recorded()));
     return document;
   }
 

@@ -4,11 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
-import io.entrain.files.AtomicFile;
-import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
-import io.entrain.files.Json;
-import io.entrain.files.TextFile;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationNames;
@@ -22,37 +18,35 @@ import io.entrain.recordings.RecordedTrials;
 import io.entrain.request.PerturbRequest;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.StoredNetwork;
-import io.entrain.result.table.VerdictTable;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.UnitNames;
-import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.output.OutputCheck;
-import io.entrain.training.output.ResultFiles;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.RecordedEffects;
 import io.entrain.verdict.SessionEffect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates pairs of trials with and without a change to neurons, synapses or inputs, and saves the effects. */
 public final class PerturbJob {
   /**
-   * The effect of one perturbation, which is reported as soon as it is known.
+   * The effect of one perturbation.
    *
    * @param verdicts for each group of neurons, the change of its rate, and what the recording determines of it
    * @param sessions the same for each session, if several are pooled
-   * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one
+   * @param files the file with the results, the table of the verdicts, and the file with the spikes if there is one. A row of a scan may
+   *     have only the files of the scan
    * @param recorded what is known of the trials that the network has learned
    * @param doubt the warning, if an effect is doubted
    * @param limits the warnings about what the network was not made for, and about its recovery
@@ -68,7 +62,7 @@ public final class PerturbJob {
       Optional<RecordedTrials> recorded,
       Optional<Warning> doubt,
       List<Warning> limits,
-      List<Warning> caveats) implements JobEvent {
+      List<Warning> caveats) {
     public Document document() {
       return PerturbDocument.of(this);
     }
@@ -99,13 +93,19 @@ public final class PerturbJob {
     }
   }
 
-  /** The effects, in the order of the request. */
-  public record Result(List<Effect> effects, List<Warning> warnings) {
+  /**
+   * The effects, in the order of the request.
+   *
+   * @param scanFiles the files with all of them; empty for a single perturbation
+   */
+  public record Result(List<Effect> effects, List<Warning> warnings, List<Path> scanFiles, Document document) {}
 
-    public Document document() {
-      return effects.size() == 1 ? effects.getFirst().document() : PerturbDocument.of(effects, warnings);
-    }
-  }
+  /**
+   * The perturbations of a request, with the names of their files.
+   *
+   * @param singles those of them that get their own files
+   */
+  public record Plan(List<PerturbationChoice> choices, List<PerturbationChoice> singles) {}
 
   private PerturbJob() {}
 
@@ -120,40 +120,26 @@ public final class PerturbJob {
   }
 
   /** Runs perturbations that {@link #plan} has returned. */
-  public static Result run(
-      PerturbRequest request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, JobContext context) {
-    return context.run(reporter -> run(request, recording, choices, reporter));
+  public static Result run(PerturbRequest request, @Nullable RecordingFile recording, Plan plan, JobContext context) {
+    return context.run(reporter -> run(request, recording, plan, reporter));
   }
 
   /** Names and holds the perturbations of a request, and checks that their files replace nothing else in any of these folders. */
-  public static List<PerturbationChoice> plan(PerturbRequest request, List<Path> folders, Reporter reporter) {
+  public static Plan plan(PerturbRequest request, List<Path> folders, Reporter reporter) {
     List<PerturbationChoice> requested = RequestedPerturbations.of(request, StoredNetwork.in(request.directory));
-    reporter.hold(
-        folders.stream().flatMap(
-            folder -> Stream.concat(
-                requested.stream().map(choice -> heldName(folder, choice.fileName())),
-                Stream.ofNullable(request.perturbations).map(table -> Name.of(PerturbationResultsFile.scanFile(folder, table)))))
-            .toList());
+    List<EffectFiles> files = folders.stream().map(folder -> new EffectFiles(request, folder)).toList();
+    reporter.hold(files.stream().flatMap(each -> each.held(requested)).toList());
     List<PerturbationChoice> choices = PerturbationNames.assign(requested, folders);
-    OutputCheck check = TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
+    List<PerturbationChoice> singles =
+        IntStream.range(0, choices.size()).filter(row -> files.getFirst().isSingle(requested.get(row))).mapToObj(choices::get).toList();
+    OutputCheck check = outputCheck(request, reporter);
+    files.forEach(each -> each.require(check, singles));
+    return new Plan(choices, singles);
+  }
+
+  static OutputCheck outputCheck(PerturbRequest request, Reporter reporter) {
+    return TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
         .reading(Stream.of(request.perturbations, request.recording, request.drivePattern).filter(Objects::nonNull).toList());
-    for (Path folder : folders) {
-      for (PerturbationChoice choice : choices) {
-        check.require(folder.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbation(choice.fileName()));
-        if (request.intracellular.record != null) {
-          check.require(PerturbationResultsFile.folder(folder, choice), IntracellularRecorder.FILES);
-        }
-        if (request.spikes != null) {
-          check.require(
-              PerturbationResultsFile.folder(folder, choice), ResultFiles.spikes(SpikeFormat.parse(request.spikesFormat).fileName()));
-        }
-      }
-      if (request.perturbations != null) {
-        check.require(
-            PerturbationResultsFile.scanFile(folder, request.perturbations), file -> PerturbationResultsFile.isScan(file, choices));
-      }
-    }
-    return choices;
   }
 
   /** What a call holds to have the files of a perturbation to itself. */
@@ -161,79 +147,62 @@ public final class PerturbJob {
     return Name.of(folder.resolve(PerturbationResultsFile.FOLDER).resolve(PerturbationNames.stem(perturbation)));
   }
 
-  private static Path folderOf(PerturbRequest request) {
+  static Path folderOf(PerturbRequest request) {
     return Objects.requireNonNullElse(request.saveIn, request.directory);
   }
 
-  private static Result run(
-      PerturbRequest request, @Nullable RecordingFile recording, List<PerturbationChoice> choices, Reporter reporter) {
+  /** The hardware for this number of trials of each condition. */
+  static Backend backend(ExperimentDirectory directory, long trials, Reporter reporter) {
+    return HardwareChoice.backend(reporter.context(), directory, Math.clamp(trials, 0, Integer.MAX_VALUE));
+  }
+
+  static PerturbationOptions options(PerturbRequest request, ExperimentDirectory directory, Reporter reporter) {
+    return new PerturbationOptions(
+        request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
+        reporter.context().parallelism(), request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat), request.seed,
+        request.saveIn, TestJob.sampled(request.intracellular));
+  }
+
+  private static Result run(PerturbRequest request, @Nullable RecordingFile recording, Plan plan, Reporter reporter) {
     Path path = request.directory;
     ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
+    Backend backend = backend(directory, request.trials * (2 + plan.choices.size() * (1L + request.controls)), reporter);
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
-    SpikeFormat spikes = request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat);
-    PerturbationOptions options = new PerturbationOptions(
-        request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
-        reporter.context().parallelism(),
-        spikes, request.seed, request.saveIn, TestJob.sampled(request.intracellular));
-    Path folder = folderOf(request);
+    PerturbationOptions options = options(request, directory, reporter);
+    EffectFiles files = new EffectFiles(request, folderOf(request));
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
-    List<Effect> effects = HardwareChoice.run(backend, hardware -> {
-      List<Effect> measured = new ArrayList<>();
+    return HardwareChoice.run(backend, hardware -> {
+      List<Effect> effects = new ArrayList<>();
       PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
       EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
-      runner.run(choices, (tested, writeTrials) -> {
+      runner.run(plan.choices, (tested, writeTrials) -> {
         RecordedEffects judged = review.judge(tested);
         PerturbationResults results = judged.results();
-        List<EffectVerdict> verdicts = judged.verdicts();
-        List<Path> files = new ArrayList<>();
-        if (request.perturbations != null) { // an interrupted scan must not pass for the complete one of an earlier call
-          Directories.remove(PerturbationResultsFile.scanFile(folder, request.perturbations));
+        boolean isSingle = plan.singles.contains(results.choice());
+        boolean pooled = !judged.sessions().isEmpty();
+        effects.add(
+            new Effect(
+                results, judged.verdicts(), judged.sessions(), isSingle ? files.ofSingle(results.choice(), pooled) : files.ofScan(pooled),
+                config, neurons, recorded, EffectReview.warning(results.title(recorded), judged.verdicts()),
+                new PerturbationLimits(path, config).warnings(results, recorded), caveats(results, network, neurons)));
+        if (isSingle) {
+          files.writeSingle(effects.getLast(), writeTrials, review.recordingSha256());
         }
-        files.add(PerturbationResultsFile.write(folder, results));
-        writeTrials.run();
-        files.add(replaceVerdicts(judged, files.getFirst(), folder, recorded, review));
-        if (spikes != null) {
-          files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(spikes.fileName()));
-        }
-        if (options.intracellular() != null) {
-          files.add(PerturbationResultsFile.folder(folder, results.choice()).resolve(IntracellularRecorder.NAME));
-        }
-        List<SessionEffect> sessions = judged.sessions();
-        if (!sessions.isEmpty()) {
-          files.add(VerdictTable.writeSessions(results, sessions, folder));
-        }
-        List<Warning> limits = new PerturbationLimits(path, config).warnings(results, recorded);
-        List<Warning> caveats = caveats(results, network, neurons);
-        Effect effect = new Effect(
-            results, verdicts, sessions, files, config, neurons, recorded, EffectReview.warning(results.title(recorded), verdicts), limits,
-            caveats);
-        saveReview(effect, folder);
-        measured.add(effect);
-        reporter.report(effect);
       });
-      return measured;
+      return complete(effects, files, review.recordingSha256(), reporter);
     }, reporter.context());
-    if (request.perturbations != null) {
-      PerturbationResultsFile.writeScan(folder, request.perturbations, choices);
-    }
-    effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
-    effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
-    return new Result(effects, reporter.warnings());
   }
 
-  /** The same numbers can get other verdicts, as for edited areas. Scans that list this perturbation are then no longer what they were. */
-  private static Path replaceVerdicts(
-      RecordedEffects judged, Path resultsFile, Path folder, Optional<RecordedTrials> recorded, EffectReview review) {
-    Path table = PerturbationResultsFile.file(folder, judged.results().choice(), PerturbationResultsFile.VERDICTS_SUFFIX);
-    String earlier = Files.exists(table) ? TextFile.read(table) : "";
-    Path written = VerdictTable.write(judged.results(), judged.verdicts(), folder, recorded, review.recordingSha256());
-    if (!TextFile.read(table).equals(earlier)) {
-      PerturbationResultsFile.scans(resultsFile).forEach(Directories::remove);
+  private static Result complete(List<Effect> effects, EffectFiles files, String recordingSha256, Reporter reporter) {
+    effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
+    effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
+    if (files.scan().isEmpty()) {
+      return new Result(effects, reporter.warnings(), List.of(), effects.getFirst().document());
     }
-    return written;
+    Document document = PerturbDocument.ofScan(files.scan().orElseThrow(), effects, reporter.warnings());
+    return new Result(effects, reporter.warnings(), files.writeScan(effects, document, recordingSha256), document);
   }
 
   private static List<Warning> caveats(PerturbationResults results, StoredNetwork network, AttributeTable neurons) {
@@ -250,15 +219,5 @@ public final class PerturbJob {
       InferredSigns.warning(network).ifPresent(caveats::add);
     }
     return caveats;
-  }
-
-  /** What is stored beside the numbers of a perturbation, so that it can be opened again with its verdicts and warnings. */
-  private record Review(
-      int formatVersion, List<EffectVerdict> effects, List<SessionEffect> sessions, List<Warning> warnings, List<Warning> caveats,
-      Document document) {}
-
-  private static void saveReview(Effect effect, Path folder) {
-    Review review = new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats(), effect.document());
-    AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, effect.results().choice()), Json.pretty(Json.of(review)) + "\n");
   }
 }

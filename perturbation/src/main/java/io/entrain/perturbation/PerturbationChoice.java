@@ -253,7 +253,7 @@ public record PerturbationChoice(String name, Change change, @Nullable Double fr
   }
 
   /** Whether the name neither is empty nor follows from the change and from times after events. */
-  boolean isNamedByUser() {
+  public boolean isNamedByUser() {
     String ofChange = fileName(change.text());
     return !name.isEmpty() && !name.startsWith(ofChange + "-from-") && !name.startsWith(ofChange + "-to-")
         && !(name.length() > LONGEST_NAME && name.startsWith(ofChange.substring(0, Math.min(ofChange.length(), LONGEST_NAME))));

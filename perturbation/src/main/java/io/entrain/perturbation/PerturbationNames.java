@@ -29,11 +29,13 @@ public final class PerturbationNames {
 
   private final List<Path> directories;
   private final List<String> storedNames;
+  private final List<PerturbationChoice> scanned;
   private final List<PerturbationChoice> named = new ArrayList<>();
 
   private PerturbationNames(List<Path> directories) {
     this.directories = directories;
     storedNames = directories.stream().flatMap(directory -> PerturbationResultsFile.names(directory).stream()).distinct().toList();
+    scanned = directories.stream().flatMap(directory -> ScanFile.perturbations(directory).stream()).map(ScanFile.Stored::choice).toList();
   }
 
   /**
@@ -68,12 +70,18 @@ public final class PerturbationNames {
       });
       return plain;
     }
-    String distinct = plain + "-" + Sha256.fingerprint(identity(choice)).substring(0, 8);
+    String distinct = withChecksum(choice);
     // Stored results may have names without signs.
     Stream<String> stored = storedNames.stream().filter(name -> name.equals(distinct) || unsigned(name).equals(unsigned(plain)))
         .filter(name -> owners(name).findAny().isPresent());
-    return Stream.concat(stored, Stream.of(plain)).filter(name -> owners(name).allMatch(other -> identity(other).equals(identity(choice))))
-        .findFirst().orElse(distinct);
+    boolean isScanned = scanned.stream().anyMatch(other -> other.name().equals(plain) && !identity(other).equals(identity(choice)));
+    return Stream.concat(stored, isScanned ? Stream.empty() : Stream.of(plain))
+        .filter(name -> owners(name).allMatch(other -> identity(other).equals(identity(choice)))).findFirst().orElse(distinct);
+  }
+
+  /** The name of a perturbation whose words another one has already. */
+  static String withChecksum(PerturbationChoice choice) {
+    return choice.fileName() + "-" + Sha256.fingerprint(identity(choice)).substring(0, 8);
   }
 
   private static String unsigned(String name) {

@@ -23,17 +23,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -76,10 +73,11 @@ public final class PerturbationResultsFile {
   public static final String VERDICTS_SUFFIX = "-verdicts.csv";
 
   private static final String ENDING = ".h5";
+  /** A stored scan may also be a list of the names of perturbations that have their own files. */
   private static final String SCAN_SUFFIX = "-scan.txt";
   /** A line of the list of a scan. Notes and tables have other lines. */
   private static final Pattern LISTED_NAME = Pattern.compile("[^\\s,]+");
-  private static final String PERTURBATION = "perturbation";
+  static final String PERTURBATION = "perturbation";
 
   private PerturbationResultsFile() {}
 
@@ -97,21 +95,10 @@ public final class PerturbationResultsFile {
     return file(directory, choice, ".json");
   }
 
-  /** Lists the names of the perturbations that were read from a table, in a file that is named after this table. */
-  public static void writeScan(Path directory, Path table, List<PerturbationChoice> choices) {
-    String lines = choices.stream().map(choice -> choice.fileName() + "\n").collect(Collectors.joining());
-    AtomicFile.writeText(scanFile(directory, table), lines);
-  }
-
-  public static Path scanFile(Path directory, Path table) {
-    return directory.resolve(FOLDER).resolve(String.valueOf(table.getFileName()).replaceFirst("\\.[^.]*$", "") + SCAN_SUFFIX);
-  }
-
-  /** Whether a file is such a list, of which at least one perturbation is still there, or is among those that are asked for now. */
-  public static boolean isScan(Path file, List<PerturbationChoice> choices) throws IOException {
-    Set<String> known = new HashSet<>(Directories.names(Directories.of(file)));
-    choices.forEach(choice -> known.add(choice.fileName() + ENDING));
-    return lines(file).stream().anyMatch(name -> known.contains(name + ENDING));
+  /** Deletes the list of a scan that has been replaced. */
+  static void removeScanList(Path directory, String scan) {
+    FileKind list = file -> lines(file).stream().allMatch(LISTED_NAME.asMatchPredicate().and(names(directory)::contains));
+    list.remove(directory.resolve(FOLDER).resolve(scan + SCAN_SUFFIX));
   }
 
   private static List<String> lines(Path file) throws IOException {
@@ -137,13 +124,15 @@ public final class PerturbationResultsFile {
     }
   }
 
-  /** Reads the changes of rates by the perturbations in a data directory, by name. {@code wanted} chooses among their files. */
+  /** Reads the changes of rates by the perturbations and scans in a data directory, by name. {@code wanted} chooses among their files. */
   public static Map<String, ChangedRates> changedRates(Path directory, RecordedUnits units, Predicate<Path> wanted) {
     Map<String, ChangedRates> all = new TreeMap<>();
+    ScanFile.perturbations(directory).stream().filter(row -> wanted.test(row.file()))
+        .forEach(row -> all.put(row.choice().name(), read(row.file(), row.group(), units)));
     for (String name : names(directory)) {
       Path file = directory.resolve(FOLDER).resolve(name + ENDING);
       if (wanted.test(file)) {
-        all.put(name, read(file, units));
+        all.put(name, read(file, "", units));
       }
     }
     return all;
@@ -186,17 +175,17 @@ public final class PerturbationResultsFile {
         .map(name -> name.substring(0, name.length() - ENDING.length())).sorted().toList();
   }
 
-  private static ChangedRates read(Path path, RecordedUnits units) {
+  private static ChangedRates read(Path path, String group, RecordedUnits units) {
     try (Hdf5File file = Hdf5File.open(path)) {
-      double[] changes = file.doubles("change_hz");
-      double[] errors = file.doubles("change_error_hz");
-      long[] shape = file.shape("change_hz");
+      double[] changes = file.doubles(group + "change_hz");
+      double[] errors = file.doubles(group + "change_error_hz");
+      long[] shape = file.shape(group + "change_hz");
       if (shape.length != 3 || errors.length != changes.length) {
         throw new DataFileException(
             path, "datasets change_hz, change_error_hz", "must be conditions x bins x neurons; run 'entrain perturb' again");
       }
       int neurons = Math.toIntExact(shape[2]);
-      int[] perturbed = file.ints("neurons");
+      int[] perturbed = file.ints(group + "neurons");
       for (int first = 0; first < changes.length; first += neurons) {
         for (int neuron : perturbed) {
           changes[first + neuron] = Double.NaN;
@@ -257,7 +246,7 @@ public final class PerturbationResultsFile {
     Directories.create(directory.resolve(FOLDER));
     Path file = file(directory, results.choice());
     Path fresh = file.resolveSibling("." + results.choice().fileName() + ".new");
-    writeNumbers(fresh, results);
+    addNumbers(new Hdf5Writer(FileHeader.current(results.parametersDigest())).compressed(), results).write(fresh);
     try {
       List<Path> outdated = new ArrayList<>(dependentFiles(file));
       if (Files.exists(file) && Files.mismatch(file, fresh) < 0) {
@@ -273,11 +262,10 @@ public final class PerturbationResultsFile {
     return file;
   }
 
-  private static void writeNumbers(Path file, PerturbationResults results) {
+  static Hdf5Writer addNumbers(Hdf5Writer writer, PerturbationResults results) {
     List<TaskEffects> tasks = results.tasks();
     List<GroupCounts> others = results.groups().getFirst().tasks();
     Recovery recovery = results.recovery();
-    Hdf5Writer writer = new Hdf5Writer(FileHeader.current(results.parametersDigest())).compressed();
     int neurons = results.networkNeurons();
     RecordedUnits.of(neurons, neurons - results.recordedNeurons()).roles().ifPresent(roles -> writer.texts(NeuronRole.COLUMN, roles));
     if (!recovery.draws().isEmpty()) {
@@ -287,7 +275,7 @@ public final class PerturbationResultsFile {
       writer.array("drive_pattern", drive.pattern().factors().values()[0]);
     }
     results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
-    results.weights().addTo(writer)
+    return results.weights().addTo(writer)
         .attribute("/", PERTURBATION, results.choice().toString())
         .attribute("/", "trials", results.trials())
         .ints("neurons", results.perturbed().neurons())
@@ -318,8 +306,7 @@ public final class PerturbationResultsFile {
         .doubles("recovery_course", Estimate.means(recovery.course()))
         .doubles("recovery_course_error", Estimate.errors(recovery.course()))
         .doubles("recovery", new double[] {recovery.atEnd().mean(), recovery.atEnd().error()})
-        .doubles("recovery_period_ms", new double[] {recovery.fromMs(), recovery.toMs()})
-        .write(file);
+        .doubles("recovery_period_ms", new double[] {recovery.fromMs(), recovery.toMs()});
   }
 
   private static Stream<Effect> sets(TaskEffects task) {

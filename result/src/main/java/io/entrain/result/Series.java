@@ -8,6 +8,7 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.perturbation.Estimate;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 
 /**
  * Something that a panel shows. Arrays that its kind does not use are empty, and NaN leaves a gap.
@@ -54,6 +55,13 @@ public record Series(
   /** A line through means, within the band of their standard errors. */
   public static Series line(String label, String colour, double[] x, List<Estimate> y) {
     return line(label, colour, x, Estimate.means(y)).withErrors(Estimate.errors(y));
+  }
+
+  /** A vertical line of one standard error to both sides of each mean. */
+  public static Series errorBars(String colour, double[] x, List<Estimate> y) {
+    double[] ends = y.stream().flatMapToDouble(each -> DoubleStream.of(each.mean() - each.error(), each.mean() + each.error(), Double.NaN))
+        .toArray();
+    return line("", colour, Vectors.of(ends.length, i -> x[i / 3]), ends);
   }
 
   /** A straight line between two points. */

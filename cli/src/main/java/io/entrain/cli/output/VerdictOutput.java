@@ -3,7 +3,6 @@ package io.entrain.cli.output;
 import io.entrain.cli.plot.Format;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
-import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.PerturbFoldsJob;
@@ -17,11 +16,13 @@ import io.entrain.result.Document;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the result of {@code perturb}, in one network or in the fits of a cross-validation. */
@@ -32,13 +33,13 @@ public final class VerdictOutput extends JobConsole {
 
   /** One perturbation as JSON. Times count from the event that the recorded trials are aligned to. */
   private record Fields(
-      String perturbation, double fromS, double toS, int checkpointLoop, int neurons, int pairs, List<EffectVerdict> effects,
-      List<SessionEffect> sessions, @Nullable Estimate recovery, double @Nullable [] recoveryPeriodS, List<Double> recoveryDraws,
-      @Nullable TimeJump timeJump, List<Path> files, List<Warning> warnings, List<Warning> caveats, Document document) {}
+      String name, String perturbation, double fromS, double toS, int checkpointLoop, int neurons, int pairs,
+      List<EffectVerdict> effects, List<SessionEffect> sessions, @Nullable Estimate recovery, double @Nullable [] recoveryPeriodS,
+      List<Double> recoveryDraws, @Nullable TimeJump timeJump, List<Path> files, List<Warning> warnings, List<Warning> caveats,
+      Document document) {}
 
   private final Path directory;
   private final boolean savesElsewhere;
-  private final List<Path> written = new ArrayList<>();
 
   /** {@code figures}: their format; null: none are drawn. */
   VerdictOutput(Screen screen, PerturbRequest request, @Nullable Format figures) {
@@ -48,35 +49,36 @@ public final class VerdictOutput extends JobConsole {
     holdWarnings();
   }
 
-  /** Draws a perturbation as soon as it is complete. */
-  @Override
-  public void report(JobEvent event) {
-    PerturbJob.Effect effect = (PerturbJob.Effect) event;
-    PerturbationResults results = effect.results();
-    Recovery recovery = results.recovery();
-    Document document = effect.document();
-    List<Path> files = new ArrayList<>(effect.files());
-    files.addAll(draw(document.files(), folderOf(files.getFirst())));
-    written.addAll(files);
-    screen.result(
-        new Fields(
-            results.choice().change().text(), effect.seconds(results.fromMs()), effect.seconds(results.toMs()),
-            results.checkpointLoop(), results.perturbed().neurons().length, results.trials(), effect.verdicts(), effect.sessions(),
-            recovery.isDefined() ? recovery.atEnd() : null,
-            recovery.isDefined() ? new double[] {effect.seconds(recovery.fromMs()), effect.seconds(recovery.toMs())} : null,
-            recovery.draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats(), document));
-  }
-
+  /** Prints an object in JSON for each perturbation. Of a scan, only the figure with all of them is drawn. */
   void print(PerturbJob.Result result) {
+    boolean isScan = !result.scanFiles().isEmpty();
+    Path folder = folderOf(isScan ? result.scanFiles().getFirst() : result.effects().getFirst().files().getFirst());
+    List<Path> drawn = draw(result.document().files(), folder);
+    Set<Path> written = new LinkedHashSet<>(result.scanFiles());
     screen.logTo(directory.resolve(LOG));
-    if (result.effects().size() > 1) {
-      for (PerturbJob.Effect effect : result.effects()) {
-        new DocumentText(effect.document(), Map.of()).printLong(screen);
+    for (PerturbJob.Effect effect : result.effects()) {
+      Document document = isScan ? effect.document() : result.document();
+      screen.result(fields(effect, Stream.concat(effect.files().stream(), drawn.stream()).toList(), document));
+      written.addAll(effect.files());
+      if (isScan) {
+        new DocumentText(document, Map.of()).printLong(screen);
         screen.line("");
       }
     }
-    show(result.document(), directory, withReport(draws() ? "Figures" : "Tables", folderOf(written.getFirst())));
-    printFiles(written);
+    written.addAll(drawn);
+    show(result.document(), directory, withReport(draws() ? "Figures" : "Tables", folder));
+    printFiles(List.copyOf(written));
+  }
+
+  private static Fields fields(PerturbJob.Effect effect, List<Path> files, Document document) {
+    PerturbationResults results = effect.results();
+    Recovery recovery = results.recovery();
+    return new Fields(
+        results.choice().fileName(), results.choice().change().text(), effect.seconds(results.fromMs()), effect.seconds(results.toMs()),
+        results.checkpointLoop(), results.perturbed().neurons().length, results.trials(), effect.verdicts(), effect.sessions(),
+        recovery.isDefined() ? recovery.atEnd() : null,
+        recovery.isDefined() ? new double[] {effect.seconds(recovery.fromMs()), effect.seconds(recovery.toMs())} : null,
+        recovery.draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats(), document);
   }
 
   void print(PerturbFoldsJob.Result result) {

@@ -207,7 +207,7 @@ class LostMessagesIT {
     }
     assertThat(remote.resolve("events.jsonl")).content().containsPattern("trial \\d+ is repeated");
     assertSameFiles(remote, local, "(test|spikes)\\.h5", 2);
-    assertSameFiles(remote, local, "perturbations/.*\\.h5", 3);
+    assertSameFiles(remote, local, "scans/changes\\.(h5|csv)", 2);
     assertSameFiles(remote, local, "sweep/.*(test\\.h5|sweep\\.csv)", 4);
   }
 

@@ -6,6 +6,7 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
+import io.entrain.job.EffectFiles;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.LearnedRecording;
@@ -14,10 +15,12 @@ import io.entrain.job.Reporter;
 import io.entrain.job.RequestedPerturbations;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationPlan.Fit;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.UnitAgreement;
@@ -46,16 +49,16 @@ public final class PerturbFoldsJob {
    * @param effects for each perturbation in the order of the request, those on each group of neurons
    * @param recovery for each perturbation after which it is defined in all fits
    * @param agreement for each perturbation that leaves enough units unperturbed
-   * @param files a table for each perturbation; the other results are in the directories of the fits
+   * @param files the table of the scan, if it is one, and that of each single perturbation; the other results are in the directories of the fits
    */
   public record Result(
       List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,
       @JsonIgnore List<Part> parts) {
 
-    private static Result of(List<Part> parts, List<Warning> warnings) {
+    private static Result of(List<Part> parts, List<Path> files, List<Warning> warnings) {
       return new Result(
           parts.stream().flatMap(part -> part.groups.stream()).toList(), parts.stream().flatMap(part -> part.recovery.stream()).toList(),
-          parts.stream().flatMap(part -> part.agreement.stream()).toList(), parts.stream().map(Part::file).toList(), warnings, parts);
+          parts.stream().flatMap(part -> part.agreement.stream()).toList(), files, warnings, parts);
     }
 
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
@@ -65,7 +68,7 @@ public final class PerturbFoldsJob {
   }
 
   /** The results of one perturbation. {@code title}: its change, with the ids of the units that it lists, and its period. */
-  public record Part(String title, List<FoldEffects> groups, Optional<Recoveries> recovery, Optional<UnitAgreement> agreement, Path file) {}
+  public record Part(String title, List<FoldEffects> groups, Optional<Recoveries> recovery, Optional<UnitAgreement> agreement) {}
 
   /**
    * The {@link Recovery} after a perturbation in each fit.
@@ -90,7 +93,7 @@ public final class PerturbFoldsJob {
     if (request.saveIn != null) {
       throw new ConfigException("`save_in`: applies to one network; name one of the fits in " + directory);
     }
-    List<Fit> fits = CrossValidationPlan.read(directory).map(plan -> plan.fits(directory)).orElse(List.of());
+    List<Fit> fits = CrossValidationPlan.read(directory).map(study -> study.fits(directory)).orElse(List.of());
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");
     }
@@ -104,27 +107,35 @@ public final class PerturbFoldsJob {
     RecordingFile recording = Optional.ofNullable(request.recording).map(RecordingFile::new)
         .or(() -> fits.stream().flatMap(fit -> LearnedRecording.find(StoredNetwork.in(fit.directory()), null).stream()).findFirst())
         .orElse(null);
-    List<PerturbationChoice> choices = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
+    PerturbJob.Plan plan = PerturbJob.plan(in(folders.getFirst(), request), folders, reporter);
     OutputCheck check = reporter.outputs().reading(Stream.ofNullable(request.perturbations).toList());
-    choices.forEach(
+    Optional<String> scan = new EffectFiles(request, directory).scan();
+    scan.ifPresent(name -> check.require(BatchFolder.SCANS.in(directory), ResultFiles.perturbationOfFolds(name)));
+    plan.singles().forEach(
         choice -> check.require(directory.resolve(PerturbationResultsFile.FOLDER), ResultFiles.perturbationOfFolds(choice.fileName())));
     List<PerturbJob.Result> results = new ArrayList<>();
     for (Fit fit : fits) {
       JobListener progress = new JobListener() {
         @Override
         public void advanced(String phase, long done, long total) {
-          reporter.advanced("perturbing the fits", results.size(), fits.size());
+          if (phase.equals(PerturbationRunner.PHASE)) {
+            reporter.advanced("trials in all fits", results.size() * total + done, fits.size() * total);
+          }
         }
       };
-      results.add(PerturbJob.run(in(fit.directory(), request), recording, choices, reporter.context().with(progress)));
+      results.add(PerturbJob.run(in(fit.directory(), request), recording, plan, reporter.context().with(progress)));
     }
     CrossValidationPlan.merge(fits, results.stream().map(PerturbJob.Result::warnings).toList()).forEach(reporter::warn);
-    return combine(directory, fits, choices, results, reporter.warnings());
+    return combine(directory, fits, plan, scan, results, reporter.warnings());
   }
 
   /** Collects the effects of each perturbation from the results of the fits, and stores them. */
   private static Result combine(
-      Path directory, List<Fit> fits, List<PerturbationChoice> choices, List<PerturbJob.Result> results, List<Warning> allWarnings) {
+      Path directory, List<Fit> fits, PerturbJob.Plan plan, Optional<String> scan, List<PerturbJob.Result> results,
+      List<Warning> allWarnings) {
+    List<PerturbationChoice> choices = plan.choices();
+    List<FoldTables.Effects> rows = new ArrayList<>();
+    List<Path> files = new ArrayList<>();
     List<Part> parts = new ArrayList<>();
     for (int index = 0; index < choices.size(); index++) {
       List<PerturbationResults> ofFits = new ArrayList<>();
@@ -141,15 +152,24 @@ public final class PerturbFoldsJob {
         }
       }
       List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
-      Path table = FoldTables.writeEffects(groups, choices.get(index), directory);
       PerturbJob.Effect first = results.getFirst().effects().get(index);
       String title = PerturbationTimes.title(first.title(), first.period());
-      Part part = new Part(title, groups, recoveries(ofFits), UnitAgreement.of(ofFits), table);
-      Result own = Result.of(List.of(part), CrossValidationPlan.merge(fits, warnings));
-      AtomicFile.writeText(FoldTables.documentFile(table), Json.pretty(Json.of(new Stored(1, own.document()))) + "\n");
-      parts.add(part);
+      parts.add(new Part(title, groups, recoveries(ofFits), UnitAgreement.of(ofFits)));
+      rows.add(new FoldTables.Effects(choices.get(index).fileName(), title, groups));
+      if (plan.singles().contains(choices.get(index))) {
+        Result own = Result.of(List.of(parts.getLast()), List.of(), CrossValidationPlan.merge(fits, warnings));
+        files.add(store(List.of(rows.getLast()), own, directory.resolve(PerturbationResultsFile.FOLDER), rows.getLast().name()));
+      }
     }
-    return Result.of(parts, allWarnings);
+    scan.ifPresent(name -> files.addFirst(store(rows, Result.of(parts, List.of(), allWarnings), BatchFolder.SCANS.in(directory), name)));
+    return Result.of(parts, files, allWarnings);
+  }
+
+  /** Writes a table of effects and its document, and returns the file of the table. */
+  private static Path store(List<FoldTables.Effects> rows, Result result, Path folder, String name) {
+    Path table = FoldTables.writeEffects(rows, folder, name);
+    AtomicFile.writeText(FoldTables.documentFile(table), Json.pretty(Json.of(new Stored(1, result.document()))) + "\n");
+    return table;
   }
 
   private static Optional<Recoveries> recoveries(List<PerturbationResults> fits) {

@@ -81,8 +81,7 @@ public final class ResultsJob {
   }
 
   private static List<StoredResult> ofFolds(Path directory) {
-    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
-    Stream<Path> effects = Directories.names(folder).stream().filter(name -> name.endsWith(FoldTables.EFFECTS_SUFFIX)).map(folder::resolve);
+    Stream<Path> effects = FoldTables.effectFiles(directory).stream();
     String word = SafeText.shellWord(directory);
     return Stream.concat(
         Stream.of(directory.resolve(FoldTables.SCORES)).filter(Files::exists)

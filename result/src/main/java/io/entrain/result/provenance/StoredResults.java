@@ -10,6 +10,7 @@ import io.entrain.files.JsonFields;
 import io.entrain.files.SafeText;
 import io.entrain.files.TextFile;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.StoredResult.State;
 import io.entrain.training.LearningCurveFile;
@@ -132,7 +133,7 @@ public final class StoredResults {
   /** All results that the directory has. */
   public List<StoredResult> all() {
     Stream<StoredResult> ofNetwork = Stream.of(test(), spikes(), comparison(), fit()).flatMap(Optional::stream);
-    return Stream.concat(ofNetwork, verdicts().stream()).toList();
+    return Stream.of(ofNetwork.toList(), verdicts(), scansAndScreens()).flatMap(List::stream).toList();
   }
 
   /** The last test. */
@@ -212,6 +213,11 @@ public final class StoredResults {
     Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
     return Directories.names(folder).stream().filter(name -> name.endsWith(PerturbationResultsFile.VERDICTS_SUFFIX)).sorted()
         .map(folder::resolve).flatMap(file -> verdicts(file).stream()).toList();
+  }
+
+  /** The main files of the scans and of the screens. */
+  public List<StoredResult> scansAndScreens() {
+    return Stream.of(BatchFolder.values()).flatMap(folder -> folder.stored(directory).stream()).map(this::perturbation).toList();
   }
 
   private Optional<StoredResult> verdicts(Path file) {

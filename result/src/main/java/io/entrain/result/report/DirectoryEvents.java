@@ -2,6 +2,7 @@ package io.entrain.result.report;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.entrain.files.DataFileException;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
@@ -110,7 +111,8 @@ final class DirectoryEvents {
   /** When the files with results were changed, except those that change with every loop. */
   private Map<Path, FileTime> files() {
     Map<Path, FileTime> times = new HashMap<>();
-    for (Path folder : List.of(directory, directory.resolve(PerturbationResultsFile.FOLDER))) {
+    Path perturbations = directory.resolve(PerturbationResultsFile.FOLDER);
+    for (Path folder : List.of(directory, perturbations, BatchFolder.SCANS.in(directory), BatchFolder.SCREENS.in(directory))) {
       try (Stream<Path> files = Files.list(folder)) {
         files.filter(file -> ReportData.shows(directory.relativize(file).toString()))
             .forEach(file -> times.put(file, Objects.requireNonNullElse(time(file), FileTime.fromMillis(0))));

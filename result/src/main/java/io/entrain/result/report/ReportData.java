@@ -20,6 +20,7 @@ import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.fit.signals.SignalScore;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
@@ -36,11 +37,13 @@ import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.UnitNames;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.ResultFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,7 +66,7 @@ public final class ReportData {
           "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
               + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
               + Pattern.quote(ShardTimesFile.NAME) + "|" + PerturbationResultsFile.FOLDER + ".+(\\.json|"
-              + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")");
+              + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")|(" + ResultFiles.SCANS + "|" + ResultFiles.SCREENS + ").[^.].*\\.h5");
 
   private final String program;
   private final ShownEvents events = new ShownEvents();
@@ -180,8 +183,13 @@ public final class ReportData {
         .forEach(
             result -> json.withArrayProperty("perturbations")
                 .add(VerdictsSection.perturbation(directory.resolve(result.file()), units.get())));
+    List<String> names = new ArrayList<>(json.path("perturbations").valueStream().map(each -> each.path("title").asText()).toList());
+    results.scansAndScreens().stream().limit(MAX_PERTURBATIONS).filter(result -> admit(result, json))
+        .map(result -> BatchFolder.Summary.read(directory.resolve(result.file()))).forEach(summary -> {
+          json.withArrayProperty("scans_and_screens").add(summary.document());
+          names.addAll(summary.titles());
+        });
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
-      List<String> names = json.path("perturbations").valueStream().map(each -> each.path("title").asText()).toList();
       MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.entrain.attributes.AttributeCsv;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.FoldScore;
-import io.entrain.files.Directories;
 import io.entrain.files.Json;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResultsFile;
@@ -20,10 +19,12 @@ import io.entrain.result.table.FoldTables;
 import io.entrain.training.experiment.UnitNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -85,22 +86,34 @@ record StudySection(Path directory, List<FoldScore> scores) {
     table.withArrayProperty(column + "_error").add(Objects.toString(Series.unrounded(100 * share.error()), ""));
   }
 
+  /** A perturbation that has its own table is left out of the rows of a scan. */
   private void addEffects(ObjectNode json) {
-    Path folder = directory.resolve(PerturbationResultsFile.FOLDER);
+    Set<String> shown = new HashSet<>();
     int effects = 0;
-    for (String name : Directories.names(folder).stream().filter(each -> each.endsWith(FoldTables.EFFECTS_SUFFIX)).toList()) {
+    for (Path file : FoldTables.effectFiles(directory)) {
       if (effects >= MAX_EFFECTS) {
         json.put("omitted_effects", json.path("omitted_effects").asInt() + 1);
-      } else if (ReportData.admit(StoredResults.ofFits(directory, folder.resolve(name), "'entrain perturb DIR' again"), json)) {
-        AttributeTable table = VerdictsSection.read(folder.resolve(name));
-        String title = title(table, name);
-        table.groups("group").forEach(
-            (group, rows) -> describe(
-                table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
-        json.withArrayProperty("effect_documents").add(VerdictsSection.document(FoldTables.documentFile(folder.resolve(name))));
+      } else if (ReportData.admit(StoredResults.ofFits(directory, file, "'entrain perturb DIR' again"), json)) {
+        AttributeTable table = VerdictsSection.read(file);
+        String fileName = String.valueOf(file.getFileName());
+        if (table.has("name")) {
+          table.groups("name").forEach((name, rows) -> {
+            if (shown.add(name)) {
+              addGroupEffects(table.select(rows), table.text("title", rows[0]), json);
+            }
+          });
+        } else {
+          addGroupEffects(table, title(table, fileName), json);
+        }
+        json.withArrayProperty("effect_documents").add(VerdictsSection.document(FoldTables.documentFile(file)));
         effects += table.rows();
       }
     }
+  }
+
+  private static void addGroupEffects(AttributeTable table, String title, ObjectNode json) {
+    table.groups("group").forEach(
+        (group, rows) -> describe(table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
   }
 
   /** Adds the effect on a group, from its rows in the table of all fits. */
@@ -115,7 +128,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
             "explanation", "zero_by_construction"));
   }
 
-  /** The perturbation with the ids of its units, and with its period, which only the tables of the single fits have. */
+  /** The perturbation with the ids of its units, and with its period, for a table that leaves this to those of the single fits. */
   private String title(AttributeTable effects, String fileName) {
     if (effects.rows() == 0 || scores.isEmpty()) {
       return fileName;

@@ -2,7 +2,7 @@ package io.entrain.result.table;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.Directories;
-import io.entrain.perturbation.PerturbationChoice;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.CsvTable;
 import io.entrain.result.provenance.NetworkReleases;
@@ -13,13 +13,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The results of a cross-validation as CSV files, with a row for each fit. */
 public final class FoldTables {
   /** Name of the table of the scores. */
   public static final String SCORES = "cross-validation.csv";
 
-  /** End of the names of the tables of effects, in the folder of the perturbations. */
+  /** End of the names of the tables of effects, in the folders of the perturbations and of the scans. */
   public static final String EFFECTS_SUFFIX = "-folds.csv";
 
   private FoldTables() {}
@@ -43,25 +44,37 @@ public final class FoldTables {
     return effects.resolveSibling(String.valueOf(effects.getFileName()).replaceFirst("\\.csv$", ".json"));
   }
 
-  /** Writes the effects of one perturbation into the directory of a cross-validation, and returns the file. */
-  public static Path writeEffects(List<FoldEffects> groups, PerturbationChoice choice, Path directory) {
+  /** The effects of a perturbation on each group. {@code title}: its change and its period, for people. */
+  public record Effects(String name, String title, List<FoldEffects> groups) {}
+
+  /** Writes the effects of one perturbation or of a scan into a folder of a cross-validation, and returns the file. */
+  public static Path writeEffects(List<Effects> perturbations, Path folder, String name) {
     CsvTable table = new CsvTable(
         "perturbation", "group", "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "neurons", "rate_hz", "change_hz", "low_hz",
-        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz", VerdictTable.BY_CONSTRUCTION);
+        "high_hz", "verdict", "reason", "release", "explanation", "learned", "range_low_hz", "range_high_hz", VerdictTable.BY_CONSTRUCTION,
+        "name", "title");
     Map<Path, String> releases = new HashMap<>();
-    for (FoldEffects group : groups) {
-      for (FoldEffects.InFit fit : group.fits()) {
-        EffectVerdict effect = fit.effect();
-        table.add(
-            group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
-            fit.checkpointLoop(), fit.weightsDigest(), VerdictTable.cells(effect),
-            releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), effect.learned() ? "yes" : "no",
-            effect.rangeLowHz(), effect.rangeHighHz(), effect.zeroByConstruction() ? "yes" : "no");
+    for (Effects perturbation : perturbations) {
+      for (FoldEffects group : perturbation.groups) {
+        for (FoldEffects.InFit fit : group.fits()) {
+          EffectVerdict effect = fit.effect();
+          table.add(
+              group.perturbation(), group.group(), fit.fold(), String.valueOf(fit.seed()), fit.directory().getFileName(),
+              fit.checkpointLoop(), fit.weightsDigest(), VerdictTable.cells(effect),
+              releases.computeIfAbsent(fit.directory(), NetworkReleases::of), effect.explanation(), VerdictTable.word(effect.learned()),
+              VerdictTable.lastCells(effect), perturbation.name, perturbation.title);
+        }
       }
     }
-    Path file = PerturbationResultsFile.file(directory, choice, EFFECTS_SUFFIX);
-    Directories.create(Directories.of(file));
+    Path file = folder.resolve(name + EFFECTS_SUFFIX);
+    Directories.create(folder);
     Directories.remove(documentFile(file)); // an interruption must not leave it beside other numbers
     return table.write(file);
+  }
+
+  /** The tables of effects in the directory of a cross-validation: those of single perturbations, and then those of scans. */
+  public static List<Path> effectFiles(Path directory) {
+    return Stream.of(directory.resolve(PerturbationResultsFile.FOLDER), BatchFolder.SCANS.in(directory))
+        .flatMap(folder -> Directories.names(folder).stream().filter(name -> name.endsWith(EFFECTS_SUFFIX)).map(folder::resolve)).toList();
   }
 }

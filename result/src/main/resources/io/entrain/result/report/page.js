@@ -23,7 +23,7 @@ const Page = () => {
   const results = [
     test?.responses && ["examples", "Examples", html`<${Examples} />`],
     currentFit() && ["verdicts", "Checks", html`<${Verdicts} />`],
-    data.perturbations && ["perturbations", "Perturbations", html`<${Perturbations} />`],
+    (data.perturbations || data.scans_and_screens) && ["perturbations", "Perturbations", html`<${Perturbations} />`],
     data.stimulations && ["stimulations", "Stimulations", html`<${Stimulations} />`],
     !test?.responses && activity,
     test?.trajectories && ["trajectories", "Trajectories", html`<${Trajectories} />`],

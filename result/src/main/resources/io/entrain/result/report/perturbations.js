@@ -14,7 +14,8 @@ const withRecovery = ({ title, course, document: result }) => {
 
 /** The effects of perturbations in the network, each with what the recording determines of it. */
 const Perturbations = () => {
-  const rows = data.perturbations.flatMap(table => table.group.map((group, row) => {
+  const single = data.perturbations ?? [];
+  const rows = single.flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       ...table.zero_by_construction?.[row] === "yes" ? [BY_CONSTRUCTION, "–"] : [hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`],
@@ -23,7 +24,7 @@ const Perturbations = () => {
         !table.document.answer && `: ${withFlags(table.explanation[row])}`}`];
   }));
   // A result that was stored without its figures gets some from its time courses.
-  const figures = useMemo(() => data.perturbations
+  const figures = useMemo(() => single
     .filter(table => table.course && table.group.length && !table.document.figures.length).flatMap(table => {
     const { times_ms: times, mean_rate_hz: rates, mean_change_hz: changes, recovery } = table.course;
     const x = times.map(ms => ms + (data.test ? startMs() : 0));
@@ -38,9 +39,9 @@ const Perturbations = () => {
     <p class="soft">Change of the mean rate of each group of neurons while the perturbation lasts, on average over the conditions.
       Times count from the event that recorded trials are aligned to. The change in the network has the 95 % interval of its sampling
       noise. Only recorded perturbation trials give a range for the brain; without them, even the sign may be wrong there.</p>
-    <${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
-      ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true }]} />
-    ${data.perturbations.map(table => html`<${Result} result=${withRecovery(table)} />`)}
+    ${rows.length > 0 && html`<${Table} rows=${rows} columns=${[{ name: "perturbation", wide: true }, ...numberColumns("time (ms)", "loop"), { name: "group" },
+      ...numberColumns("rate (Hz)", "in the network (Hz)", "sampling noise", "in the brain (Hz)"), { name: "verdict", wide: true }]} />`}
+    ${[...single.map(withRecovery), ...data.scans_and_screens ?? []].map(result => html`<${Result} result=${result} />`)}
     ${figures.length > 0 && html`<p class="soft">These figures show the mean rate of the neurons that are neither perturbed nor hidden;
       of pooled sessions, only those
       count that can show the effect. Figures of perturbations with a recovery also show how much of the difference between conditions is

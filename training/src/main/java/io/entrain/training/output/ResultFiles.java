@@ -89,6 +89,10 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   /** The folder with a subfolder for each further comparison of the same trials. */
   public static final String OTHER_COMPARISONS = "comparisons";
 
+  /** The folders with the results of many perturbations. */
+  public static final String SCANS = "scans";
+  public static final String SCREENS = "screens";
+
   /** What a comparison of a test writes into the data directory, wherever its tables go. */
   public static final ResultFiles COMPARISON_NOTES =
       NONE.file("single-trials.json", json("experiment", "scores")).file(OTHER_COMPARISONS + "/latest", beginning("[0-9a-f]{16}"));
@@ -135,6 +139,17 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
         .tableOfFigure(name + "-neurons", "task,neuron,bin_start_ms").tableOfFigure(name + "-tasks", "task,other_task");
   }
 
+  /** The files of a scan in the folder {@value #SCANS}. */
+  public static ResultFiles scan(String name) {
+    return NONE.file(name + ".h5", hdf5("scanned")).file(name + ".csv", table("name,perturbation,from_ms"))
+        .file(name + "-sessions.csv", table("name,session,group")).figures(name);
+  }
+
+  /** The files of a screen in the folder {@value #SCREENS}. */
+  public static ResultFiles screen(String name) {
+    return NONE.file(name + ".h5", hdf5("screened")).figureWithTable(name, "perturbed_neuron,perturbed_id");
+  }
+
   /** What the names of the files of a perturbation add to its own name, without their extensions. */
   public static Set<String> endingsOfPerturbation() {
     ResultFiles all = perturbation("");
@@ -168,7 +183,13 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
             found.add(perturbations.resolve(name));
           }
         });
+    stemsOfHdf5(directory.resolve(SCANS)).forEach(name -> found.addAll(scan(name).in(directory.resolve(SCANS))));
+    stemsOfHdf5(directory.resolve(SCREENS)).forEach(name -> found.addAll(screen(name).in(directory.resolve(SCREENS))));
     return List.copyOf(found);
+  }
+
+  private static Stream<String> stemsOfHdf5(Path folder) {
+    return namesIn(folder).filter(name -> name.endsWith(".h5")).map(name -> name.replaceFirst("\\.h5$", ""));
   }
 
   private static Stream<String> namesIn(Path folder) {
