@@ -27,6 +27,7 @@ from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
 from .results import PerturbationResults, TestResults
 from .scan import Scan
+from .screen import Screen
 from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
@@ -36,6 +37,6 @@ __version__ = "0.10.0"
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",
     "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run",
-    "Scan", "Spikes", "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert", "cross_validate",
-    "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
+    "Scan", "Screen", "Spikes", "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert",
+    "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

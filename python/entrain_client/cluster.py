@@ -275,7 +275,12 @@ class Cluster:
         """Lets the cluster do what ``entrain perturb`` does, and returns the run. Its events have the table of verdicts.
 
         The arguments are those of :meth:`Experiment.perturb`. Neurons must be filter expressions unless this machine has the directory.
-        ``perturbations``: a CSV file with several. ``recording``: the converted recording, if it has moved since the fit.
+        ``perturbations``: a CSV file with several. ``recording``: the converted recording, if it has moved since the fit. With
+        ``each=True``, it does what :meth:`Experiment.screen` does.
+
+        >>> run = cluster.submit_perturb("my-network", silence="area == 'A'", each=True)
+        >>> run.wait()
+        >>> screen = entrain.Screen.open(run.fetch())
         """
         network = scan_request.networks(Path(directory))[0][1]
         with saved_perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, network) as given:

@@ -24,6 +24,7 @@ from .options import AnalyseOptions, ExportOptions, FileOrData, InitOptions, Per
 from .record import Record
 from .results import PerturbationResults, TestResults
 from .scan import Scan, run_scan
+from .screen import Screen
 from .signals import saved as saved_signals
 from .signatures import Unpack, takes
 from .spikes import Spikes
@@ -378,6 +379,25 @@ class Experiment:
         """
         given = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         return run_scan(self._ready(), trials, name, given, options)
+
+    @takes(PerturbOptions)
+    def screen(
+        self, trials: Optional[int] = None, silence: Neurons = None, drive: Drive = None, **options: "Unpack[PerturbOptions]"
+    ) -> Screen:
+        """Silences or drives each of some neurons by itself, and returns the matrix of their effects on all units.
+
+        The arguments are those of :meth:`perturb`. A screen keeps no spikes or potentials, and has no ``controls``.
+
+        >>> screen = network.screen(silence="area == 'A'", during_s=(0.2, 0.6))
+        >>> screen.change_hz[screen.found]
+        >>> network.screen(100, drive=("neuron > 0", 0.5)).plot()
+        """
+        given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, **options, "each": True}
+        with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
+            if passed["signals"] and not passed.get("save_in"):
+                passed["save_in"] = folder
+            (shown,) = command.run("perturb", self.directory, *command.options(passed, joined=True))
+            return Screen(Path(shown.files[0]), alignment.of(self.directory))
 
     def sweep(
         self,

@@ -62,9 +62,10 @@ def _series(axis: Any, series: Record, panel: Record) -> Any:
     """Draws a series, and returns what stands for it in a legend."""
     x, y, lower, upper = (np.array(series[name], dtype=float) for name in ("x", "y", "lower", "upper"))
     style = {"color": series.colour, "linewidth": 1.5 * series.width_pt}
-    if series.kind == "heat_map":
+    if series.kind in ("heat_map", "signed_map"):
         extent = (panel.x.lower, panel.x.upper, *sorted([panel.y.lower, panel.y.upper], reverse=panel.y.inverted))
-        axis.imshow(np.array(series.cells, dtype=float), aspect="auto", extent=extent, vmin=0, vmax=1, cmap="YlOrRd")
+        lowest, colors = (0, "YlOrRd") if series.kind == "heat_map" else (-1, "coolwarm")
+        axis.imshow(np.array(series.cells, dtype=float), aspect="auto", extent=extent, vmin=lowest, vmax=1, cmap=colors)
         return plt.Line2D([], [], color="tab:red", linewidth=6)
     if series.kind == "span":
         return axis.axvspan(*x, color=series.colour, zorder=0)
@@ -75,6 +76,22 @@ def _series(axis: Any, series: Record, panel: Record) -> Any:
     if len(lower):
         axis.fill_between(x, lower, upper, color=series.colour, alpha=0.22, linewidth=0)
     return axis.plot(x, y, {"line": "-", "dashed_line": "--", "line_with_points": ".-", "points": "."}[series.kind], **style)[0]
+
+
+def screen(change_hz: np.ndarray, perturbed_ids: np.ndarray, unit_ids: np.ndarray, title: str, ax: Any) -> Figure:
+    """The matrix (perturbed neurons, units) of a screen, in which NaN stays white. The colors cover 95 % of its other values."""
+    figure, ((axis,),) = _axes(ax, 1, 1, (8, 6))
+    sizes_hz = np.abs(change_hz[np.isfinite(change_hz) & (change_hz != 0)])
+    limit_hz = np.quantile(sizes_hz, 0.95) if len(sizes_hz) else 1
+    image = axis.imshow(change_hz, aspect="auto", interpolation="none", cmap="coolwarm", vmin=-limit_hz, vmax=limit_hz)
+    figure.colorbar(image, ax=axis, label="change in the network (Hz)", extend="both")
+    for side, ids in ((axis.xaxis, unit_ids), (axis.yaxis, perturbed_ids)):
+        places = range(0, len(ids), -(-len(ids) // _MAX_NAMED_GROUPS))
+        side.set_ticks(places, [_literal(str(ids[place])) for place in places])
+    axis.tick_params(axis="x", labelrotation=90)
+    axis.set(xlabel="affected unit", ylabel="perturbed unit")
+    axis.set_title(_literal(title), fontsize="medium")
+    return figure
 
 
 def neurons(

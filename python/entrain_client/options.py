@@ -176,6 +176,7 @@ class PerturbOptions(TypedDict, total=False):
     shift: Union[str, Tuple[str, float], None]
     strength: Union[str, Tuple[str, float], None]
     mix: Union[str, Mapping[str, float], None]
+    each: Optional[bool]
     recording: File
     restore: Union[int, str, None]
     drive_pattern: FileOrData
@@ -228,6 +229,7 @@ SWITCHES = {
     "drop_gaps",
     "drop_silence",
     "dry_run",
+    "each",
     "embed",
     "impute_conditions",
     "keep_external_input",
@@ -305,6 +307,7 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "shift": ("change.shift", "string"),
         "strength": ("change.strength", "string"),
         "mix": ("change.mix", "string"),
+        "each": ("each", "boolean"),
         "recording": ("recording", "file"),
         "restore": ("restore", "string"),
         "from": ("from", "string"),

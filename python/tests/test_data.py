@@ -87,6 +87,7 @@ CALLS: Dict[str, Callable[..., object]] = {
     "embed": lambda **given: entrain.embed("embedded", **{**RATES, **given}),
     "import_run": lambda **given: entrain.import_run("original", "imported", **given),
     **{f"Experiment.{name}": lambda name=name, **given: getattr(network(), name)(**given) for name in ("init", "test", "perturb", "sweep")},
+    "Experiment.screen": lambda **given: network().screen(**given),
     "Experiment.rewire": lambda **given: network().rewire("rewired", **given),
     "Experiment.simulate": lambda **given: network().simulate(seed=1, **given),
     "Experiment.simulate_rates": lambda **given: network().simulate_rates(seed=1, **given),
@@ -305,7 +306,7 @@ class OneWayInTest(unittest.TestCase):
     # These modules make arrays of the results of the command, and pass their arguments on to the others.
     OF_RESULTS = {
         "alignment", "cross_validation", "figures", "intracellular", "prediction", "progress", "pynapple_objects", "record",
-        "recorded_trials", "results", "scan", "scan_figure", "spikes", "synapses", "tables"}
+        "recorded_trials", "results", "scan", "scan_figure", "screen", "spikes", "synapses", "tables"}
 
     def test_should_convert_arguments_only_in_the_module_data(self) -> None:
         files = [file for file in Path(entrain.__file__).parent.glob("*.py") if file.stem not in ("data", *self.OF_RESULTS)]

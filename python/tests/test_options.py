@@ -66,6 +66,7 @@ CASES = {
         Case("fitted", dict(strength="cue: 50%", ntrials=2, no_plot=True), dict(strength=("cue", 0.5))),
         Case("fitted", dict(mix="left: 75%, right: 25%", ntrials=2, no_plot=True), dict(mix={"left": 0.75, "right": 0.25})),
         Case("fitted", dict(perturbations="scan.csv", ntrials=2, no_plot=True)),
+        Case("fitted", dict(silence="25%", each=True, ntrials=2, format="svg")),
     ],
     "init": [
         Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="depth > 16", connect="from.depth != 3")),
@@ -234,7 +235,7 @@ class OptionsTest(unittest.TestCase):
         elif kind == "train":
             network.train(given.pop("nloops", 1), **given).wait()
         else:
-            getattr(network, kind)(**given)
+            getattr(network, "screen" if given.get("each") else kind)(**given)
         return directory
 
     def submitted_in_python(self, kind: str, case: Case, directory: Path) -> Path:

@@ -27,9 +27,9 @@ TINY: Dict[str, Any] = dict(
     seed=1, Ncells=32, L=3, K=4, sig=0.3, X_bale=1.2, X_bali=1.2, dt=0.5, refrac=0.5, stim_on=10, stim_off=20, u0_skip_time=10,
     train_duration=100)
 FIT: Dict[str, Any] = dict(nloops=2, seed=1, no_couplings=True)
-NETWORKS = (entrain.Experiment, entrain.FittedNetwork, entrain.EmbeddedNetwork, entrain.CrossValidation, entrain.Scan)
+NETWORKS = (entrain.Experiment, entrain.FittedNetwork, entrain.EmbeddedNetwork, entrain.CrossValidation, entrain.Scan, entrain.Screen)
 # A cluster gives a directory to one run at a time, and a scan is complete when it is returned.
-WITHOUT_LOCAL_FILES = {"connect", "by_id", "by_index", "Scan.plot", "Scan.to_pandas"}
+WITHOUT_LOCAL_FILES = {"connect", "by_id", "by_index", "Scan.plot", "Scan.to_pandas", "Screen.plot", "Screen.to_pandas"}
 
 
 def plain() -> entrain.Experiment:
@@ -95,6 +95,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "Experiment.simulate": lambda side: [network.simulate(2, seed=side, record=[side]) for network in (plain(), fitted())],
     "Experiment.simulate_rates": lambda side: plain().simulate_rates(2, seed=side),
     "Experiment.perturb": lambda side: with_files(plain().perturb(2 + side, silence=[0], spikes="all", record=[1 + side])),
+    "Experiment.screen": lambda side: plain().screen(2 + side, silence=[0, 1]),
     "Experiment.scan": lambda side: plain().scan(2 + side, silence=[[0], [1 + side]]),
     "Experiment.sweep": lambda side: plain().sweep(2, trials=2 + side).explained,
     "Experiment.analyse": lambda side: plain().analyse(2 + 2 * side),
@@ -123,6 +124,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "CrossValidation.networks": beside(lambda: study().networks),
     "CrossValidation.to_pandas": beside(lambda: study().to_pandas().to_dict()),
     "CrossValidation.plot": beside(lambda: study().plot()),
+    "Screen.open": lambda side: fitted().screen(2, silence=[4, 5]) if side else entrain.Screen.open("fitted", "silence-3"),
     "Scan.open": lambda side: fitted().scan(2, silence=[[4]], name="other") if side else entrain.Scan.open("fitted"),
 }
 
@@ -209,6 +211,7 @@ class EveryCallTest(InFolder):
         os.environ["ENTRAIN_JAVA_OPTS"] = os.environ.get("ENTRAIN_JAVA_OPTS", "") + " -Dentrain.silent-wait-ms=0"
         entrain.open("untrained", **TINY)
         entrain.fit("fitted", convert("session.h5"), **FIT).scan(2, silence=[[2], [3]])
+        fitted().screen(2, silence=[2])
         shutil.copytree(entrain.cross_validate("study", "session.h5", **FIT).directory, "copy-of-study")
         embedded()
         Path("original").mkdir()

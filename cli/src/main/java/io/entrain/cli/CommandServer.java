@@ -7,6 +7,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.ScreenJob;
 import io.entrain.perturbation.BatchFolder;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.metrics.TestResultsFile;
@@ -148,9 +149,12 @@ final class CommandServer {
     if (name.equals(TestResultsFile.NAME)) {
       return HeldResults.Name.resultsIn(folder);
     }
-    return name.endsWith(".h5") && BatchFolder.of(file).isEmpty()
-        ? PerturbJob.heldName(Directories.of(folder), name.replaceFirst("\\.h5$", ""))
-        : HeldResults.Name.of(file);
+    String stem = name.replaceFirst("\\.h5$", "");
+    return switch (BatchFolder.of(file).orElse(null)) {
+      case SCANS -> HeldResults.Name.of(file);
+      case SCREENS -> ScreenJob.heldName(Directories.of(folder), stem);
+      case null -> PerturbJob.heldName(Directories.of(folder), stem);
+    };
   }
 
   private int release() {

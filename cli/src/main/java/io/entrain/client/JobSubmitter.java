@@ -61,7 +61,7 @@ public final class JobSubmitter {
       case SweepRequest _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
       default -> sender.provide(directory, submission.as(), request.createsDirectory());
     };
-    if (request instanceof PerturbRequest perturb && perturb.recording == null) {
+    if (request instanceof PerturbRequest perturb && perturb.recording == null && !perturb.each) {
       perturb.recording = local.flatMap(JobSubmitter::learnedRecording).orElse(null);
     }
     return post(name, RunOptions.of(Job.of(request).withFiles(file -> sender.provideFile(file, name))).toJson(), submission, key);

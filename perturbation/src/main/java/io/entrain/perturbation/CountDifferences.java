@@ -32,6 +32,21 @@ record CountDifferences(int pairs, long[] sums, long[] squares, double seconds) 
     return new RateChange(Vectors.of(sums.length, neuron -> sums[neuron] / seconds / pairs), Vectors.of(sums.length, this::errorHz));
   }
 
+  /**
+   * The two-sided p-value of a neuron in the pairs of all tasks together. Without an effect, each difference is as likely to have the other
+   * sign, so their sum has the variance {@code squares}. Unlike the standard error, this is not small if few pairs differ, and by the same
+   * number of spikes. For differences of one spike, it is McNemar's test with a continuity correction.
+   */
+  static double pValue(List<CountDifferences> tasks, int neuron) {
+    long sum = 0;
+    long squares = 0;
+    for (CountDifferences task : tasks) {
+      sum += task.sums[neuron];
+      squares += task.squares[neuron];
+    }
+    return Math.abs(sum) <= 1 ? 1 : Significance.ofScore((Math.abs(sum) - 1) / Math.sqrt((double) squares));
+  }
+
   private double errorHz(int neuron) {
     double scatter = squares[neuron] - (double) sums[neuron] * sums[neuron] / pairs;
     return pairs < 2 ? Double.NaN : Math.sqrt(scatter / (pairs - 1) / pairs) / seconds;

@@ -205,7 +205,7 @@ class PerturbationRunnerTest {
 
   @Test
   void shouldKnowTheNumberOfAllTrialsWithControlsAndDrawsFromTheFirstOne() throws IOException {
-    new SmallExperiment(directory, "stim_on = 0 ms, tau_plas = 200 ms");
+    new SmallExperiment(directory, "K = 0, sig = 0.05, X_bale = 0.8, stim_on = 0 ms, stimulus.args.sig = 1, wpee = 30, tau_plas = 200 ms");
     LocalExperiment.open(directory).init(new InitOptions(2, null, 2), ProgressListener.NONE);
     List<PerturbationChoice> choices =
         List.of(new PerturbationChoice("", new Change.Silence("10%"), 0.0, 5.0), new PerturbationChoice("", new Change.Silence("1"), 0.0, 5.0));

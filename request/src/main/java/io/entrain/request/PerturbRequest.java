@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
     footerHeading = "%nExamples:%n",
     footer = {
       "  entrain perturb my-network --silence \"area == 'ALM'\" --from 0.2s --to 0.6s",
-      "  entrain perturb my-network --drive \"type == 'inh': 0.2\" --from go-100ms --to go"
+      "  entrain perturb my-network --drive \"type == 'inh': 0.2\" --from go-100ms --to go",
+      "  entrain perturb my-network --silence \"area == 'ALM'\" --each"
     })
 public final class PerturbRequest extends Submittable {
   public static final int DEFAULT_TRIALS = 20;
@@ -81,6 +82,12 @@ public final class PerturbRequest extends Submittable {
       return Json.of(this).propertyStream().collect(Collectors.toMap(Map.Entry::getKey, option -> option.getValue().asText()));
     }
   }
+
+  @Section(Section.MAIN)
+  @Option(
+      names = "--each",
+      description = "Silence or drive each of the chosen neurons by itself, and give the matrix of their effects on all units.")
+  public boolean each;
 
   @Option(
       names = "--recording",
@@ -186,6 +193,21 @@ public final class PerturbRequest extends Submittable {
           "`spikes` " + SafeText.printable(spikes) + ": must be all, because the results of a perturbation contain all neurons");
     } else if (seed != null && saveIn == null) {
       throw new ConfigException("`seed` " + seed + ": needs `save_in`, because all stored perturbations have the same trials");
+    }
+    if (each) {
+      checkScreen();
+    }
+  }
+
+  private void checkScreen() {
+    if (change.silence == null && change.drive == null) {
+      throw new ConfigException("`each`: needs `silence` or `drive`, whose neurons take turns");
+    } else if (controls > 0) {
+      throw new ConfigException("`controls`: cannot be combined with `each`; the other neurons of a screen are the controls of each one");
+    } else if (spikes != null || intracellular.record != null) {
+      throw new ConfigException("`spikes`, `record`: cannot be combined with `each`, which keeps no trials; perturb a single neuron for them");
+    } else if (recording != null) {
+      throw new ConfigException("`recording`: cannot be combined with `each`, because a screen gives no ranges in the brain");
     }
   }
 }

@@ -41,7 +41,9 @@ public record Series(
     /** A shade between two values of {@code x}, behind everything else. */
     SPAN,
     /** Cells that fill the panel. */
-    HEAT_MAP
+    HEAT_MAP,
+    /** Cells with values from -1 to 1, in blue and red. */
+    SIGNED_MAP
   }
 
   private Series(Kind kind, String label, String colour, double widthPt, double[] x, double[] y) {
@@ -105,6 +107,11 @@ public record Series(
   /** {@code label}: what the colours from 0 to 1 mean. */
   public static Series heatMap(String label, double[][] cells) {
     return new Series(Kind.HEAT_MAP, label, Colours.BLACK, LINE_PT, NONE, NONE, NONE, NONE, cells);
+  }
+
+  /** {@code label}: what the colours from -1 to 1 mean. */
+  public static Series signedMap(String label, double[][] cells) {
+    return new Series(Kind.SIGNED_MAP, label, Colours.BLACK, LINE_PT, NONE, NONE, NONE, NONE, cells);
   }
 
   public Series within(double[] lowerEdge, double[] upperEdge) {

@@ -17,6 +17,7 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobEvent;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.RewireJob;
+import io.entrain.job.ScreenJob;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.job.convert.ConvertJob;
@@ -111,6 +112,8 @@ public final class JobOutputs implements JobOutput.Provider {
           (console, result) -> console.printAll(result, test.directory, figures));
       case PerturbRequest perturb when DirectoryIdentity.of(perturb.directory) instanceof DirectoryIdentity.Study -> new Shown<>(
           new VerdictOutput(screen, perturb, null), context -> PerturbFoldsJob.run(perturb, context), VerdictOutput::print);
+      case PerturbRequest perturb when perturb.each -> new Shown<>(
+          new VerdictOutput(screen, perturb, figures), context -> ScreenJob.run(perturb, context), VerdictOutput::print);
       case PerturbRequest perturb -> new Shown<>(
           new VerdictOutput(screen, perturb, figures), context -> PerturbJob.run(perturb, context), VerdictOutput::print);
       case CompareRequest compare when DirectoryIdentity.of(compare.directory) instanceof DirectoryIdentity.Study -> new Shown<>(

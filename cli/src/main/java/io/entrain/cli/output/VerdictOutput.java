@@ -4,12 +4,14 @@ import io.entrain.cli.plot.Format;
 import io.entrain.config.ConfigException;
 import io.entrain.files.DataFileException;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.ScreenJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.Recovery;
+import io.entrain.perturbation.ScreenResults;
 import io.entrain.perturbation.TimeJump;
 import io.entrain.request.PerturbRequest;
 import io.entrain.result.Document;
@@ -37,6 +39,11 @@ public final class VerdictOutput extends JobConsole {
       List<EffectVerdict> effects, List<SessionEffect> sessions, @Nullable Estimate recovery, double @Nullable [] recoveryPeriodS,
       List<Double> recoveryDraws, @Nullable TimeJump timeJump, List<Path> files, List<Warning> warnings, List<Warning> caveats,
       Document document) {}
+
+  /** A screen as JSON. Its matrices are in the first of the files. */
+  private record ScreenFields(
+      String name, String perturbation, double fromS, double toS, int checkpointLoop, int neurons, int units, int pairs, long tested,
+      long found, long zeroByConstruction, List<Path> files, List<Warning> warnings, Document document) {}
 
   private final Path directory;
   private final boolean savesElsewhere;
@@ -79,6 +86,19 @@ public final class VerdictOutput extends JobConsole {
         recovery.isDefined() ? recovery.atEnd() : null,
         recovery.isDefined() ? new double[] {effect.seconds(recovery.fromMs()), effect.seconds(recovery.toMs())} : null,
         recovery.draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats(), document);
+  }
+
+  void print(ScreenJob.Result result) {
+    ScreenResults results = result.screen();
+    List<Path> files = Stream.concat(Stream.of(result.file()), draw(result.document().files(), folderOf(result.file())).stream()).toList();
+    screen.logTo(directory.resolve(LOG));
+    screen.result(
+        new ScreenFields(
+            results.choice().fileName(), results.choice().change().text(), result.periodS()[0], result.periodS()[1],
+            results.weights().loop(), results.rows().size(), results.units(), results.trials(), results.tests(), results.found().count(),
+            results.unreached(), files, result.warnings(), result.document()));
+    show(result.document(), directory, withReport(draws() ? "Figures" : "Arrays", folderOf(result.file())));
+    printFiles(files);
   }
 
   void print(PerturbFoldsJob.Result result) {

@@ -1,6 +1,5 @@
 package io.entrain.cli.plot;
 
-import io.entrain.engine.linalg.Vectors;
 import io.entrain.result.Panel;
 import io.entrain.result.Series;
 import io.entrain.result.Series.Kind;
@@ -24,7 +23,6 @@ final class Legend {
   private static final double ENTRY_GAP = 11;
   private static final double LINE_HEIGHT = 10;
   private static final double BAND_HEIGHT = 5;
-  private static final int HEAT_STEPS = 40;
 
   private final Graphics2D canvas;
   private final double width;
@@ -34,7 +32,7 @@ final class Legend {
   private record Entry(Label label, @Nullable Series sample) {
 
     double sampleWidth() {
-      return sample == null ? 0 : sample.kind() == Kind.POINTS ? POINT_WIDTH : (sample.kind() == Kind.HEAT_MAP ? 2 : 1) * SAMPLE_WIDTH;
+      return sample == null ? 0 : sample.kind() == Kind.POINTS ? POINT_WIDTH : (sample.cells().length > 0 ? 2 : 1) * SAMPLE_WIDTH;
     }
 
     double labelStart() {
@@ -92,7 +90,7 @@ final class Legend {
       case LINE, DASHED_LINE, LINE_WITH_POINTS, MARKS ->
           canvas.draw(new Line2D.Double(area.getX(), area.getCenterY(), area.getMaxX(), area.getCenterY()));
       case POINTS -> canvas.fill(new Ellipse2D.Double(area.getX(), area.getCenterY() - POINT_WIDTH / 2, POINT_WIDTH, POINT_WIDTH));
-      case HEAT_MAP -> HeatMap.draw(new double[][] {Vectors.of(HEAT_STEPS, step -> step / (HEAT_STEPS - 1.0))}, canvas, area);
+      case HEAT_MAP, SIGNED_MAP -> HeatMap.drawScale(series.kind(), canvas, area);
       case BAND, SPAN -> {}
     }
   }

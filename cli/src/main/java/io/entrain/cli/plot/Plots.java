@@ -58,7 +58,7 @@ final class Plots {
         case LINE, DASHED_LINE, LINE_WITH_POINTS, POINTS -> addCurve(plot, series);
         case MARKS -> addMarks(plot, series, onColours);
         case SPAN -> plot.addDomainMarker(new IntervalMarker(series.x()[0], series.x()[1], Theme.fill(series)), Layer.BACKGROUND);
-        case BAND, HEAT_MAP -> {}
+        case BAND, HEAT_MAP, SIGNED_MAP -> {}
       }
     }
     return plot;

@@ -12,6 +12,7 @@ import io.entrain.job.CompareJob;
 import io.entrain.job.EmbedJob;
 import io.entrain.job.InitJob;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.ScreenJob;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationJob;
@@ -205,6 +206,11 @@ public sealed interface JobResult {
               .flatMap(effect -> effect.verdicts().stream().map(each -> GroupChange.of(effect.results().choice().change().text(), 0, each)))
               .toList(),
           result.warnings(), Json.of(result.document()));
+    }
+
+    /** The effects of a screen are too many for a result, so it has only the document. */
+    static Perturbed of(ScreenJob.Result result) {
+      return new Perturbed(List.of(), result.warnings(), Json.of(result.document()));
     }
 
     static Perturbed of(PerturbFoldsJob.Result result) {

@@ -10,6 +10,7 @@ import io.entrain.job.JobEvent;
 import io.entrain.job.JobListener;
 import io.entrain.job.OtherNodes;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.ScreenJob;
 import io.entrain.job.SubtaskWorker;
 import io.entrain.job.TestJob;
 import io.entrain.job.Warning;
@@ -79,6 +80,7 @@ final class JobStages {
       case TestRequest test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(test, context))));
       case PerturbRequest perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->
           Optional.of(JobResult.Perturbed.of(shown(PerturbFoldsJob.run(perturb, context))));
+      case PerturbRequest perturb when perturb.each -> Optional.of(JobResult.Perturbed.of(shown(ScreenJob.run(perturb, context))));
       case PerturbRequest perturb -> Optional.of(JobResult.Perturbed.of(shown(PerturbJob.run(perturb, context))));
     };
   }

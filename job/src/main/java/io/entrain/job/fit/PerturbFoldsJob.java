@@ -93,6 +93,9 @@ public final class PerturbFoldsJob {
     if (request.saveIn != null) {
       throw new ConfigException("`save_in`: applies to one network; name one of the fits in " + directory);
     }
+    if (request.each) {
+      throw new ConfigException("`each`: applies to one network; name one of the fits in " + directory);
+    }
     List<Fit> fits = CrossValidationPlan.read(directory).map(study -> study.fits(directory)).orElse(List.of());
     if (fits.isEmpty() || !fits.stream().allMatch(PerturbFoldsJob::isComplete)) {
       throw new ConfigException(directory + ": has no complete cross-validation; run 'entrain cross-validate' for it first");

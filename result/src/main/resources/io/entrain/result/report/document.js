@@ -14,6 +14,9 @@ const ResultTable = ({ table: { title, header, rows, text } }) => html`
 /** Black takes the color of the text, so that it is also seen on a dark page. */
 const ink = series => series.colour === "#000000" ? "currentColor" : series.colour;
 
+/** The color of a value from -1 to 1: blue below 0 and red above, and the stronger the further from 0. */
+const signed = share => `color-mix(in srgb, ${share < 0 ? "#2166ac" : "#b2182b"} ${20 + 80 * Math.min(1, Math.abs(share))}%, #d8d8d8)`;
+
 /** A series in SVG. `x` and `y` convert values to pixels, and `box` is the area within the axes. */
 const DrawnSeries = ({ series, x, y, box }) => {
   const { kind } = series;
@@ -29,8 +32,10 @@ const DrawnSeries = ({ series, x, y, box }) => {
     ${kind === "marks" && series.x.map(at => html`<path d=${`M${x(at)} ${box.y}v${box.height}`} ...${stroke} stroke-dasharray="4 3" />`)}
     ${kind === "span" && html`<rect ...${box} x=${x(series.x[0])} width=${x(series.x[1]) - x(series.x[0])} fill="#888" opacity=".15" />`}
     ${series.cells.map((row, i) => row.map((share, j) => share != null && html`
-      <rect ...${cell} x=${box.x + j * cell.width} y=${box.y + i * cell.height} fill=${`rgb(${heat(share)})`} />`))}</g>`;
+      <rect ...${cell} x=${box.x + j * cell.width} y=${box.y + i * cell.height} fill=${kind === "signed_map" ? signed(share) : `rgb(${heat(share)})`} />`))}</g>`;
 };
+
+const legendInk = series => series.kind === "signed_map" ? `linear-gradient(to right, ${[-1, 0, 1].map(signed)})` : ink(series);
 
 const DrawnPanel = ({ panel }) => {
   const [width, height] = [420, 250];
@@ -51,7 +56,7 @@ const DrawnPanel = ({ panel }) => {
       ${labels(panel.y).map(([at, text]) => html`<text x=${box.x - 5} y=${y(at) + 4} text-anchor="end">${text}</text>`)}
       <text x=${box.x + box.width / 2} y=${height - 6} text-anchor="middle">${panel.x.label}</text>
       <text transform=${`translate(13 ${box.y + box.height / 2}) rotate(-90)`} text-anchor="middle">${panel.y.label}</text></svg>
-    <p class="soft">${[...legend].map(([label, series]) => html`<span><i style=${{ background: ink(series) }}></i>${label}</span> `)}</p>
+    <p class="soft">${[...legend].map(([label, series]) => html`<span><i style=${{ background: legendInk(series) }}></i>${label}</span> `)}</p>
   </figure>`;
 };
 
