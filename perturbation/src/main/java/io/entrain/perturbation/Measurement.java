@@ -22,18 +22,21 @@ final class Measurement {
 
   private final PerturbedNetwork network;
   private final PlannedPerturbation perturbation;
-  private final Reference reference;
+  private final TimeBins bins;
+  private final Supplier<Reference> reference;
   private final int cutSynapses;
   private final ExperimentConfig config;
   private final RecordedUnits units;
   private final int trials;
-  private final RecoveryMeter meter;
   private final List<NeuronSet> controls = new ArrayList<>();
   private final List<List<Effect>> controlEffects = new ArrayList<>();
   private final List<RecoveryMeter.Draw> draws = new ArrayList<>();
 
-  /** {@code cutSynapses}: the number of synapses that the perturbation cuts. */
-  Measurement(PerturbedNetwork network, PlannedPerturbation perturbation, Reference reference, int cutSynapses) {
+  /**
+   * @param reference is asked for when the first set is analysed, or before any trial if there are controls
+   * @param cutSynapses the number of synapses that the perturbation cuts
+   */
+  Measurement(PerturbedNetwork network, PlannedPerturbation perturbation, Supplier<Reference> reference, int cutSynapses) {
     this.network = network;
     this.perturbation = perturbation;
     this.reference = reference;
@@ -41,15 +44,19 @@ final class Measurement {
     config = network.config();
     units = network.units();
     trials = network.options().trials();
-    meter = reference.meter(perturbation.isFollowedByCue(network.experiment()));
+    bins = TimeBins.of(config.time(), perturbation.first(), perturbation.last());
   }
 
-  /** The number of trials of each task, unless the conditions turn out not to differ, which makes the draws needless. */
-  static long plannedTrials(PerturbedNetwork network, PlannedPerturbation perturbation) {
+  /** The number of trials of each task. */
+  static long trials(PerturbedNetwork network, PlannedPerturbation perturbation) {
     PerturbationOptions options = network.options();
-    boolean draws = perturbation.isShare() && network.experiment().tasks().size() > 1
-        && perturbation.last() < network.config().time().steps() && !perturbation.isFollowedByCue(network.experiment());
-    return options.trials() * (1L + options.controls()) + (draws ? (long) DRAWS * trialsOfDraw(options.trials()) : 0);
+    return options.trials() * (1L + options.controls()) + (hasDraws(network, perturbation) ? DRAWS * trialsOfDraw(options.trials()) : 0);
+  }
+
+  /** Whether the recovery needs draws, provided that the conditions turn out to differ. */
+  private static boolean hasDraws(PerturbedNetwork network, PlannedPerturbation perturbation) {
+    return perturbation.isShare() && network.experiment().tasks().size() > 1 && perturbation.last() < network.config().time().steps()
+        && !perturbation.isFollowedByCue(network.experiment());
   }
 
   private static int trialsOfDraw(int trials) {
@@ -63,10 +70,10 @@ final class Measurement {
    * @param results receives the results after the last set
    */
   List<TrialSet> sets(@Nullable KeptTrials kept, Consumer<PerturbationResults> results) {
-    ResponseRecorder recorder = network.recorder(List.of(reference.bins()), true);
+    ResponseRecorder recorder = network.recorder(List.of(bins), true);
     List<TrialSet> sets = new ArrayList<>();
     IntStream.range(0, network.options().controls()).forEach(control -> sets.add(control(control, recorder)));
-    if (meter.isDefined() && perturbation.isShare()) {
+    if (hasDraws(network, perturbation)) {
       IntStream.range(0, DRAWS).forEach(draw -> sets.add(draw(draw)));
     }
     sets.add(new TrialSet(this::change, 0, trials, recorder, kept, changed -> results.accept(analyse(changed.getFirst()))));
@@ -79,12 +86,12 @@ final class Measurement {
   }
 
   private TrialSet control(int number, ResponseRecorder recorder) {
-    ControlSets sets = new ControlSets(perturbation.neurons(), reference.ratesHz(), config.population(), config.seed());
+    ControlSets sets = new ControlSets(perturbation.neurons(), reference.get().ratesHz(), config.population(), config.seed());
     Lazy<BitSet> set = new Lazy<>(() -> sets.draw(number));
     Supplier<TrialSet.Change> change = () -> TrialSet.Change.of(perturbation.of(set.get(), sets.originals(number), config));
     return new TrialSet(change, 0, trials, recorder, null, changed -> {
-      controls.add(NeuronSet.of(set.get(), reference.ratesHz(), units));
-      controlEffects.add(Effect.ofTasks(reference.pairs(changed.getFirst()), PlannedPerturbation.others(set.get(), units)));
+      controls.add(NeuronSet.of(set.get(), reference.get().ratesHz(), units));
+      controlEffects.add(Effect.ofTasks(reference.get().pairs(changed.getFirst()), PlannedPerturbation.others(set.get(), units)));
     });
   }
 
@@ -94,27 +101,27 @@ final class Measurement {
     int first = number % (trials / count) * count;
     BitSet drawn = perturbation.randomNeurons(number, units.allNeurons(), config.seed());
     return new TrialSet(
-        () -> TrialSet.Change.of(perturbation.of(drawn, Map.of(), config)), first, count, network.recorder(List.of(reference.bins()), false),
+        () -> TrialSet.Change.of(perturbation.of(drawn, Map.of(), config)), first, count, network.recorder(List.of(bins), false),
         null, changed -> draws.add(new RecoveryMeter.Draw(first, changed.getFirst())));
   }
 
   private PerturbationResults analyse(List<List<TrialResponse>> changed) {
-    TimeBins bins = reference.bins();
-    List<TrialPairs> pairs = reference.pairs(changed);
+    RecoveryMeter meter = reference.get().meter(perturbation.isFollowedByCue(network.experiment()));
+    List<TrialPairs> pairs = reference.get().pairs(changed);
     List<Effect> effects = Effect.ofTasks(pairs, PlannedPerturbation.others(perturbation.neurons(), units));
-    List<Effect> shams = reference.shams(perturbation.neurons());
+    List<Effect> shams = reference.get().shams(perturbation.neurons());
     List<TaskEffects> tasks = IntStream.range(0, pairs.size()).mapToObj(
         task -> new TaskEffects(
             effects.get(task), shams.get(task), controlEffects.stream().map(control -> control.get(task)).toList(),
             effects.get(task).halfTimeMs(bins), pairs.get(task).changes(), pairs.get(task).ratesHz()))
         .toList();
-    Recovery recovery = draws.isEmpty() ? meter.of(changed) : meter.ofDraws(draws);
+    Recovery recovery = draws.isEmpty() || !meter.isDefined() ? meter.of(changed) : meter.ofDraws(draws);
     draws.clear();
     Map<String, int[]> sessions = units.select(network.attributes()).groups(SessionPart.COLUMN);
     return new PerturbationResults(
-        perturbation.choice(), NeuronSet.of(perturbation.neurons(), reference.ratesHz(), units), perturbation.cut(), cutSynapses, controls,
+        perturbation.choice(), NeuronSet.of(perturbation.neurons(), reference.get().ratesHz(), units), perturbation.cut(), cutSynapses, controls,
         trials, network.intact().weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()),
         tasks, perturbation.groups(network.attributes(), units, pairs, sessions, network.paths()), sessions, recovery,
-        reference.timeJump(changed), perturbation.whyUntrained(network.experiment()), units.count());
+        reference.get().timeJump(changed), perturbation.whyUntrained(network.experiment()), units.count());
   }
 }

@@ -17,12 +17,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tests perturbations of the network in a data directory. Each trial is simulated twice, with and without the perturbation, and the same
- * noise, stimulus and initial state. The trials without it are those of a test of the network. They come first, because control sets are
- * drawn by their rates. The trials of all perturbations then form one batch, and each is analysed while the next ones are simulated.
+ * noise, stimulus and initial state. The trials without it are those of a test of the network. They form one batch with the trials of all
+ * perturbations, each of which is analysed while the next ones are simulated. Only control sets have to wait for the undisturbed rates.
  */
 public final class PerturbationRunner {
   /** The phase of which the progress is reported. */
@@ -72,7 +73,7 @@ public final class PerturbationRunner {
     ConfigException.requireAtMost(MAX_CONTROLS, "--controls", options.controls());
     List<List<PlannedPerturbation>> groups = sharingReferences(planned, trials);
     network.expect(2L * options.trials() * groups.size());
-    planned.forEach(perturbation -> network.expect(Measurement.plannedTrials(network, perturbation)));
+    planned.forEach(perturbation -> network.expect(Measurement.trials(network, perturbation)));
     groups.forEach(group -> runGroup(group, results));
   }
 
@@ -110,8 +111,8 @@ public final class PerturbationRunner {
   /** A cut has another network, and kept trials fill a file and the memory, so each of these perturbations is a batch by itself. */
   private void runGroup(List<PlannedPerturbation> group, BiConsumer<PerturbationResults, Runnable> results) {
     List<Steps> periods = group.stream().map(Steps::of).distinct().toList();
-    List<Reference> references = Reference.simulate(network, periods.stream().map(this::binsOf).toList());
-    List<TrialSet> pending = new ArrayList<>();
+    List<Reference> references = new ArrayList<>();
+    List<TrialSet> pending = new ArrayList<>(Reference.sets(network, periods.stream().map(this::binsOf).toList(), references::add));
     List<PerturbationResults> measured = new ArrayList<>();
     Runnable completePending = () -> {
       network.simulate(network.intact(), pending);
@@ -119,8 +120,11 @@ public final class PerturbationRunner {
       pending.clear();
       measured.clear();
     };
+    if (options.controls() > 0) {
+      completePending.run();
+    }
     for (PlannedPerturbation perturbation : group) {
-      Reference reference = references.get(periods.indexOf(Steps.of(perturbation)));
+      Supplier<Reference> reference = () -> references.get(periods.indexOf(Steps.of(perturbation)));
       if (perturbation.cut().isPresent() || options.spikes() != null || intracellular != null) {
         completePending.run();
         runAlone(perturbation, reference, results);
@@ -131,7 +135,8 @@ public final class PerturbationRunner {
     completePending.run();
   }
 
-  private void runAlone(PlannedPerturbation perturbation, Reference reference, BiConsumer<PerturbationResults, Runnable> results) {
+  private void runAlone(
+      PlannedPerturbation perturbation, Supplier<Reference> reference, BiConsumer<PerturbationResults, Runnable> results) {
     TestedNetwork changed = perturbation.cut().map(network.intact()::without).orElse(network.intact());
     Path folder = PerturbationResultsFile.folder(Objects.requireNonNullElse(options.folder(), network.directory()), perturbation.choice());
     List<PerturbationResults> measured = new ArrayList<>();
@@ -143,10 +148,8 @@ public final class PerturbationRunner {
   }
 
   private List<TrialSet> sets(
-      PlannedPerturbation perturbation, Reference reference, @Nullable KeptTrials kept, Consumer<PerturbationResults> results) {
+      PlannedPerturbation perturbation, Supplier<Reference> reference, @Nullable KeptTrials kept, Consumer<PerturbationResults> results) {
     int synapses = perturbation.cut().map(cutSynapses::get).orElse(0);
-    List<TrialSet> sets = new Measurement(network, perturbation, reference, synapses).sets(kept, results);
-    network.expect(sets.stream().mapToLong(TrialSet::trials).sum() - Measurement.plannedTrials(network, perturbation));
-    return sets;
+    return new Measurement(network, perturbation, reference, synapses).sets(kept, results);
   }
 }

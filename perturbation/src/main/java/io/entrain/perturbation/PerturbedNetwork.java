@@ -99,7 +99,7 @@ final class PerturbedNetwork {
     return IntStream.range(0, alone.size()).mapToObj(task -> new TrialPairs(bins, alone.get(task), changed.get(task), variable)).toList();
   }
 
-  /** Adds this number of trials of each task to those that the progress counts towards. It is negative if some turn out to be needless. */
+  /** Adds this number of trials of each task to those that the progress counts towards. */
   void expect(long trials) {
     total += trials * experiment.tasks().size();
   }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -40,20 +41,17 @@ final class Reference {
     }
   }
 
-  /** Simulates the trials once, and returns them in each set of bins. */
-  static List<Reference> simulate(PerturbedNetwork network, List<TimeBins> binnings) {
+  /** The sets of the trials. {@code references}: receives them in each set of bins, once they are simulated. */
+  static List<TrialSet> sets(PerturbedNetwork network, List<TimeBins> binnings, Consumer<Reference> references) {
     int count = network.options().trials();
     ResponseRecorder recorder = network.recorder(binnings, true);
-    List<List<List<List<TrialResponse>>>> both = new ArrayList<>();
-    network.simulate(
-        network.intact(),
-        IntStream.of(0, count).mapToObj(first -> new TrialSet(() -> TrialSet.Change.NONE, first, count, recorder, null, both::add)).toList());
-    return IntStream.range(0, binnings.size())
-        .mapToObj(i -> new Reference(network, binnings.get(i), both.getFirst().get(i), both.getLast().get(i))).toList();
-  }
-
-  TimeBins bins() {
-    return bins;
+    List<List<List<TrialResponse>>> paired = new ArrayList<>();
+    return List.of(
+        new TrialSet(() -> TrialSet.Change.NONE, 0, count, recorder, null, paired::addAll),
+        new TrialSet(
+            () -> TrialSet.Change.NONE, count, count, recorder, null,
+            other -> IntStream.range(0, binnings.size())
+                .forEach(i -> references.accept(new Reference(network, binnings.get(i), paired.get(i), other.get(i))))));
   }
 
   /** The mean rate of each neuron. */
