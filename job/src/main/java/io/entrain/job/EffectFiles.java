@@ -110,7 +110,7 @@ public record EffectFiles(PerturbRequest request, Path folder) {
   }
 
   /** Stores a perturbation in its own files. {@code writeTrials}: writes its spikes and potentials. */
-  void writeSingle(PerturbJob.Effect effect, Runnable writeTrials, String recordingSha256) {
+  void writeSingle(PerturbJob.Effect effect, Document document, Runnable writeTrials, String recordingSha256) {
     PerturbationResults results = effect.results();
     Path numbers = PerturbationResultsFile.write(folder, results);
     writeTrials.run();
@@ -125,14 +125,15 @@ public record EffectFiles(PerturbRequest request, Path folder) {
     if (!effect.sessions().isEmpty()) {
       table.sessions().write(effect.files().getLast());
     }
-    AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, results.choice()), Json.pretty(review(effect)) + "\n");
+    AtomicFile.writeText(PerturbationResultsFile.reviewFile(folder, results.choice()), Json.pretty(review(effect, document)) + "\n");
   }
 
-  /** Stores the scan, and returns its files. */
-  List<Path> writeScan(List<PerturbJob.Effect> effects, Document document, String recordingSha256) {
-    List<ScanFile.Row> rows = Parallel.map(effects, effect -> {
+  /** Stores the scan, and returns its files. {@code documents}: that of each effect. */
+  List<Path> writeScan(List<PerturbJob.Effect> effects, List<Document> documents, Document document, String recordingSha256) {
+    List<ScanFile.Row> rows = Parallel.map(effects.size(), row -> {
+      PerturbJob.Effect effect = effects.get(row);
       double[] periodS = {effect.seconds(effect.results().fromMs()), effect.seconds(effect.results().toMs())};
-      return new ScanFile.Row(effect.results(), review(effect), periodS, keepsTrials());
+      return new ScanFile.Row(effect.results(), review(effect, documents.get(row)), periodS, keepsTrials());
     });
     List<String> titles = effects.stream().map(effect -> PerturbationTimes.title(effect.title(), effect.period())).toList();
     ScanFile.write(folder, scan().orElseThrow(), rows, new BatchFolder.Summary(titles, Json.of(document)));
@@ -147,7 +148,7 @@ public record EffectFiles(PerturbRequest request, Path folder) {
     return files;
   }
 
-  private static JsonNode review(PerturbJob.Effect effect) {
-    return Json.of(new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats(), effect.document()));
+  private static JsonNode review(PerturbJob.Effect effect, Document document) {
+    return Json.of(new Review(2, effect.verdicts(), effect.sessions(), effect.warnings(), effect.caveats(), document));
   }
 }

@@ -63,10 +63,6 @@ public final class PerturbJob {
       Optional<Warning> doubt,
       List<Warning> limits,
       List<Warning> caveats) {
-    public Document document() {
-      return PerturbDocument.of(this);
-    }
-
     /** All warnings about this perturbation. */
     public List<Warning> warnings() {
       return Stream.concat(doubt.stream(), limits.stream()).toList();
@@ -96,9 +92,11 @@ public final class PerturbJob {
   /**
    * The effects, in the order of the request.
    *
+   * @param documents that of each effect
    * @param scanFiles the files with all of them; empty for a single perturbation
+   * @param document that of the scan, or of the single perturbation
    */
-  public record Result(List<Effect> effects, List<Warning> warnings, List<Path> scanFiles, Document document) {}
+  public record Result(List<Effect> effects, List<Document> documents, List<Warning> warnings, List<Path> scanFiles, Document document) {}
 
   /**
    * The perturbations of a request, with the names of their files.
@@ -175,6 +173,7 @@ public final class PerturbJob {
     StoredNetwork network = StoredNetwork.in(directory);
     return HardwareChoice.run(backend, hardware -> {
       List<Effect> effects = new ArrayList<>();
+      List<Document> documents = new ArrayList<>();
       PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
       EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
       runner.run(plan.choices, (tested, writeTrials) -> {
@@ -187,22 +186,24 @@ public final class PerturbJob {
                 results, judged.verdicts(), judged.sessions(), isSingle ? files.ofSingle(results.choice(), pooled) : files.ofScan(pooled),
                 config, neurons, recorded, EffectReview.warning(results.title(recorded), judged.verdicts()),
                 new PerturbationLimits(path, config).warnings(results, recorded), caveats(results, network, neurons)));
+        documents.add(PerturbDocument.of(effects.getLast()));
         if (isSingle) {
-          files.writeSingle(effects.getLast(), writeTrials, review.recordingSha256());
+          files.writeSingle(effects.getLast(), documents.getLast(), writeTrials, review.recordingSha256());
         }
       });
-      return complete(effects, files, review.recordingSha256(), reporter);
+      return complete(effects, documents, files, review.recordingSha256(), reporter);
     }, reporter.context());
   }
 
-  private static Result complete(List<Effect> effects, EffectFiles files, String recordingSha256, Reporter reporter) {
+  private static Result complete(
+      List<Effect> effects, List<Document> documents, EffectFiles files, String recordingSha256, Reporter reporter) {
     effects.stream().flatMap(effect -> effect.caveats().stream()).distinct().forEach(reporter::warn);
     effects.stream().flatMap(effect -> effect.warnings().stream()).distinct().forEach(reporter::warn);
     if (files.scan().isEmpty()) {
-      return new Result(effects, reporter.warnings(), List.of(), effects.getFirst().document());
+      return new Result(effects, documents, reporter.warnings(), List.of(), documents.getFirst());
     }
     Document document = PerturbDocument.ofScan(files.scan().orElseThrow(), effects, reporter.warnings());
-    return new Result(effects, reporter.warnings(), files.writeScan(effects, document, recordingSha256), document);
+    return new Result(effects, documents, reporter.warnings(), files.writeScan(effects, documents, document, recordingSha256), document);
   }
 
   private static List<Warning> caveats(PerturbationResults results, StoredNetwork network, AttributeTable neurons) {

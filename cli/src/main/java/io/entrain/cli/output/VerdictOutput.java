@@ -63,11 +63,12 @@ public final class VerdictOutput extends JobConsole {
     List<Path> drawn = draw(result.document().files(), folder);
     Set<Path> written = new LinkedHashSet<>(result.scanFiles());
     screen.logTo(directory.resolve(LOG));
-    for (PerturbJob.Effect effect : result.effects()) {
-      Document document = isScan ? effect.document() : result.document();
+    for (int row = 0; row < result.effects().size(); row++) {
+      PerturbJob.Effect effect = result.effects().get(row);
+      Document document = result.documents().get(row);
       screen.result(fields(effect, Stream.concat(effect.files().stream(), drawn.stream()).toList(), document));
       written.addAll(effect.files());
-      if (isScan) {
+      if (isScan && screen.isRead()) {
         new DocumentText(document, Map.of()).printLong(screen);
         screen.line("");
       }
