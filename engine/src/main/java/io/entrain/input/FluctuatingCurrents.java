@@ -17,12 +17,9 @@ public final class FluctuatingCurrents {
   /** The membrane would smooth faster changes. */
   private static final double INTERVAL_MS = 10;
 
-  /** The whole current is clipped at this number of standard deviations. Beyond it, cells would burst faster than recorded ones ever do. */
-  private static final double MAX_DEVIATIONS = 3;
-
   private final int interval;
-  private final float decay;
-  private final float amplitude;
+  private final Coefficients coefficients;
+  private final int sign;
   private final Processes privateParts;
 
   /** The factors of each group that has neurons in the range. */
@@ -42,6 +39,24 @@ public final class FluctuatingCurrents {
   private final float[] sums;
   private final double[] currents;
   private int drawnRows;
+
+  /**
+   * The coefficients of all processes.
+   *
+   * @param amplitude the standard deviation of a process, with which its first row is drawn
+   * @param decay the factor of its value from one row to the next
+   */
+  public record Coefficients(float amplitude, float decay) {
+    public static Coefficients of(TimeCourse course, double dtMs) {
+      return new Coefficients(
+          (float) Math.sqrt(1 - course.constantShare()), (float) StrictMath.exp(-interval(dtMs) * dtMs / course.tauMs()));
+    }
+
+    /** The factor of the normal number that each further row adds. */
+    public float innovation() {
+      return amplitude * (float) Math.sqrt(1 - decay * decay);
+    }
+  }
 
   /** Consecutive neurons of the range that have the same factors. */
   private record Run(int from, int to, float[] factors) {}
@@ -69,11 +84,12 @@ public final class FluctuatingCurrents {
    */
   public FluctuatingCurrents(
       TrialCurrents model, long seed, String kind, int trial, int sign, NeuronRange range, double dtMs, double[] constants) {
-    interval = (int) Math.max(1, Math.round(INTERVAL_MS / dtMs));
-    decay = (float) StrictMath.exp(-interval * dtMs / model.timeCourse().tauMs());
-    amplitude = (float) (sign * Math.sqrt(1 - model.timeCourse().constantShare()));
+    this.sign = sign;
+    interval = interval(dtMs);
+    coefficients = Coefficients.of(model.timeCourse(), dtMs);
+    TrialCurrents.Streams streams = new TrialCurrents.Streams(seed, kind);
     int size = range.size();
-    privateParts = new Processes(RandomStream.of(seed, kind + "-private-fluctuation"), trial, range.from(), size);
+    privateParts = new Processes(streams.fluctuatingPrivateParts(), trial, range.from(), size);
     loadings = new float[model.factors()][size];
     privateDeviations = new float[size];
     lowest = new double[size];
@@ -86,10 +102,15 @@ public final class FluctuatingCurrents {
       if (i == size - 1 || model.groups()[neuron] != model.groups()[neuron + 1]) {
         Processes shared = factors.computeIfAbsent(
             model.groups()[neuron],
-            group -> new Processes(RandomStream.of(seed, kind + "-shared-fluctuation-" + group), trial, 0, loadings.length));
+            group -> new Processes(streams.fluctuatingFactors(group), trial, 0, loadings.length));
         runs.add(new Run(runs.isEmpty() ? 0 : runs.getLast().to, i + 1, shared.values));
       }
     }
+  }
+
+  /** The number of steps of a row. Row r begins with the step r times this number. */
+  public static int interval(double dtMs) {
+    return (int) Math.max(1, Math.round(INTERVAL_MS / dtMs));
   }
 
   private void setNeuron(int index, TrialCurrents model, int neuron, double constant) {
@@ -97,7 +118,7 @@ public final class FluctuatingCurrents {
       loadings[factor][index] = (float) model.loadings()[neuron][factor];
     }
     privateDeviations[index] = (float) model.privateDeviations()[neuron];
-    double limit = MAX_DEVIATIONS * model.deviation(neuron);
+    double limit = model.limit(neuron);
     lowest[index] = -limit - constant;
     highest[index] = limit - constant;
   }
@@ -120,7 +141,8 @@ public final class FluctuatingCurrents {
   }
 
   private void drawRow(int row) {
-    float innovation = row == 0 ? amplitude : amplitude * (float) Math.sqrt(1 - decay * decay);
+    float decay = coefficients.decay();
+    float innovation = sign * (row == 0 ? coefficients.amplitude() : coefficients.innovation());
     for (Processes ofGroup : factors.values()) {
       ofGroup.advance(row, decay, innovation);
     }

@@ -13,6 +13,28 @@ import io.entrain.random.RandomStream;
  * @param privateDeviations the standard deviation of the private part of each neuron
  */
 public record TrialCurrents(int[] groups, double[][] loadings, double[] privateDeviations, TimeCourse timeCourse) {
+  /** The whole current is clipped at this number of standard deviations. Beyond it, cells would burst faster than recorded ones ever do. */
+  private static final double MAX_DEVIATIONS = 3;
+
+  /** The random streams of the trial currents in one kind of trial. */
+  public record Streams(long seed, String kind) {
+    public RandomStream constantFactors() {
+      return RandomStream.of(seed, kind + "-shared-current");
+    }
+
+    public RandomStream constantPrivateParts() {
+      return RandomStream.of(seed, kind + "-private-current");
+    }
+
+    public RandomStream fluctuatingFactors(int group) {
+      return RandomStream.of(seed, kind + "-shared-fluctuation-" + group);
+    }
+
+    public RandomStream fluctuatingPrivateParts() {
+      return RandomStream.of(seed, kind + "-private-fluctuation");
+    }
+  }
+
   /** The number of factors of each group. */
   public int factors() {
     return loadings[0].length;
@@ -23,15 +45,26 @@ public record TrialCurrents(int[] groups, double[][] loadings, double[] privateD
     return Math.sqrt(Vectors.dot(loadings[neuron], loadings[neuron]) + privateDeviations[neuron] * privateDeviations[neuron]);
   }
 
+  /** The largest size that the current of a neuron can have if it fluctuates. */
+  public double limit(int neuron) {
+    return MAX_DEVIATIONS * deviation(neuron);
+  }
+
+  /** The standard deviation of the constant part of a factor or a private part. */
+  public double constantAmplitude() {
+    return Math.sqrt(timeCourse.constantShare());
+  }
+
   /**
    * Returns the part of each neuron's current that is constant within a trial. {@link FluctuatingCurrents} is the rest.
    *
    * @param kind the kind of trial, which selects the random streams
    */
   public double[] draw(long seed, String kind, int trial, NeuronRange range) {
-    RandomStream shared = RandomStream.of(seed, kind + "-shared-current");
-    double[] currents = RandomStream.of(seed, kind + "-private-current").firstNormals(range.from(), range.to(), trial);
-    double amplitude = Math.sqrt(timeCourse.constantShare());
+    Streams streams = new Streams(seed, kind);
+    RandomStream shared = streams.constantFactors();
+    double[] currents = streams.constantPrivateParts().firstNormals(range.from(), range.to(), trial);
+    double amplitude = constantAmplitude();
     double[] factors = {};
     for (int i = 0; i < currents.length; i++) {
       int neuron = range.from() + i;
