@@ -2,6 +2,7 @@ package io.entrain.gpu.ptx;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongBinaryOperator;
 
 /** Makes instructions from the statements of one kernel. */
 final class Decoder {
@@ -51,6 +52,7 @@ final class Decoder {
       case "mov" -> move(statement);
       case "selp" -> select(statement);
       case "and", "or", "xor", "not" -> opcode.endsWith(".pred") ? logic(statement) : compute(statement);
+      case "bfi" -> opcode.endsWith(".b64") ? insertBits(statement) : compute(statement);
       case "cvta" -> compute(statement);
       case "bra", "ret", "exit", "trap", "bar", "barrier", "membar", "fence", "nanosleep", "activemask", "vote", "shfl" ->
           ControlInstructions.decode(statement, registers, labels);
@@ -122,6 +124,14 @@ final class Decoder {
     int[] at =
         statement.operands().subList(0, 3).stream().mapToInt(name -> isLong ? registers.longWord(name) : registers.word(name)).toArray();
     return isLong ? new LongSelection(predicate, at[0], at[1], at[2]) : new Selection(predicate, at[0], at[1], at[2]);
+  }
+
+  /** Puts the lowest bits of the first operand into the second. nvcc gives their place and number as constants. */
+  private Instruction insertBits(Statement statement) {
+    int from = Integer.parseInt(statement.operand(3));
+    long mask = -1L >>> Long.SIZE - Integer.parseInt(statement.operand(4)) << from;
+    LongBinaryOperator insertion = (bits, word) -> word & ~mask | bits << from & mask;
+    return LaneLoops.of(LaneLoops.Long2.class, insertion, statement.operands().stream().limit(3).mapToInt(registers::longWord).toArray());
   }
 
   private Instruction logic(Statement statement) {

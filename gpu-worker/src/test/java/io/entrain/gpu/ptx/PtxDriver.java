@@ -44,6 +44,7 @@ public final class PtxDriver implements GpuDriver {
   private @Nullable Future<?> last;
   private @Nullable GpuException failure;
   private final Map<String, Work> work = new ConcurrentHashMap<>();
+  private final Map<String, Integer> launches = new ConcurrentHashMap<>();
   private int copies;
   private int waits;
 
@@ -81,6 +82,11 @@ public final class PtxDriver implements GpuDriver {
   public synchronized Map<String, Work> work() {
     await();
     return Map.copyOf(work);
+  }
+
+  /** How often the kernels whose names begin in this way were launched. */
+  public int launches(String prefix) {
+    return launches.entrySet().stream().filter(kernel -> kernel.getKey().startsWith(prefix)).mapToInt(Map.Entry::getValue).sum();
   }
 
   /** Whether allocations fail although memory is reported as free, as if another process took it first. */
@@ -261,6 +267,7 @@ public final class PtxDriver implements GpuDriver {
     ParameterMemory parameters = new ParameterMemory(arguments.structure());
     SplittableRandom order = random.split();
     launched = true;
+    launches.merge(program.name(), 1, Integer::sum);
     Future<?> before = last;
     last = thread.submit(() -> {
       if (before != null) {
