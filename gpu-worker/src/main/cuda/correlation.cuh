@@ -6,7 +6,7 @@ template <typename Real>
 struct Samples {
   /** Null: nothing is sampled. */
   double* sums;
-  /** The current: 0 for the total one, 1 for the plastic one, 2 for the balanced ones. */
+  /** The current, numbered as in Currents::measured. */
   int current;
   /** Steps between samples. */
   int period;
@@ -17,8 +17,7 @@ struct Samples {
     if (sums == nullptr || step <= after || step % period != 0) {
       return;
     }
-    const Real balanced = currents.ue[i] + currents.ui[i];
-    sums[i] += double(current == 0 ? (balanced + currents.noise[i]) + currents.up[i] : current == 1 ? currents.up[i] : balanced);
+    sums[i] += double(currents.measured(current, i));
   }
 };
 

@@ -37,6 +37,12 @@ struct Currents {
     return arrived;
   }
 
+  /** A current of a neuron after its step: 0 for the total one, 1 for the plastic one, 2 for the balanced ones. */
+  __device__ Real measured(int current, int i) const {
+    const Real balanced = ue[i] + ui[i];
+    return current == 0 ? (balanced + noise[i]) + up[i] : current == 1 ? up[i] : balanced;
+  }
+
   /** Computes one step of a neuron. Returns its total synaptic current, to which `noiseCurrent` belongs. */
   __device__ Real advance(int step, int i, Real noiseCurrent) const {
     Real e = ue[i];

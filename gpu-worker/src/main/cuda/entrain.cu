@@ -1,11 +1,14 @@
 #include "bounds.cuh"
+#include "drawing.cuh"
 #include "gain.cuh"
 #include "history.cuh"
 #include "learned.cuh"
+#include "records.cuh"
 #include "rounded.cuh"
 #include "rows.cuh"
 #include "steps.cuh"
 #include "traces.cuh"
+#include "trials.cuh"
 #include "triangles.cuh"
 
 // The kernels in single and in double precision, with the most threads of a block. The comment of each function has the threads that it needs.
@@ -34,6 +37,15 @@ using GlifArguments = StepArguments<Real, GlifCells<Real>>;
 
 template <typename Real>
 using EquationArguments = StepArguments<Real, EquationCells<Real>>;
+
+template <typename Real>
+using LifTrials = TrialArguments<Real, LifCells<Real>>;
+
+template <typename Real>
+using GlifTrials = TrialArguments<Real, GlifCells<Real>>;
+
+template <typename Real>
+using EquationTrials = TrialArguments<Real, EquationCells<Real>>;
 
 /** P in the precision of the state, or in the other one. */
 template <typename Real>
@@ -126,3 +138,10 @@ KERNELS(steps_equations, 1024, simulate, EquationArguments)
 KERNELS(add_samples, 128, addSamples, WindowArguments)
 KERNELS(correlate, 128, correlate, CorrelationArguments)
 KERNELS(deliver, 1024, deliverSteps, DeliveryArguments)
+KERNELS(draw_inputs, 256, drawInputs, DrawingArguments)
+KERNELS(trials_lif_narrow, 512, simulateTrials, LifTrials)
+KERNELS(trials_lif, 1024, simulateTrials, LifTrials)
+KERNELS(trials_glif, 1024, simulateTrials, GlifTrials)
+KERNELS(trials_equations, 1024, simulateTrials, EquationTrials)
+KERNELS(reduce_currents, 256, reduceCurrents, AveragingArguments)
+KERNELS(list_spikes, 512, listSpikes, ListingArguments)

@@ -46,16 +46,24 @@ struct NoiseCounter {
   int task;
 };
 
-/** The normal number of a neuron in a step in single precision, see ScalarSingleNormalKernel. */
-__device__ inline float normalNumber(const NoiseCounter& counter, int step, int neuron, float) {
+/** The random bits of a neuron in a step. Four blocks give the numbers of 16 neurons: each pair of words those of neurons i and i + 8. */
+__device__ inline RandomBlock normalBlock(const NoiseCounter& counter, int step, int neuron, float) {
+  return philox<7>(counter.key, neuron / 16 * 4 + neuron % 8 / 2, step, counter.trial, counter.task);
+}
+
+/** In double precision, a block gives the numbers of four neurons. */
+__device__ inline RandomBlock normalBlock(const NoiseCounter& counter, int step, int neuron, double) {
+  return philox<10>(counter.key, neuron / 4, step, counter.trial, counter.task);
+}
+
+/** The normal number of a neuron from its block in single precision, see ScalarSingleNormalKernel. */
+__device__ inline float normalNumber(const RandomBlock& block, int neuron, float) {
   const float logarithm[] = {
     -2.0f, 0.99999976f, -0.66668373f, 0.5000415f, -0.39913666f, 0.33124804f, -0.29904565f, 0.28733575f, -0.17444487f};
   const float sines[] = {-0.16666655f, 0.008332181f, -0.0001951756f};
   const float cosines[] = {-0.49999896f, 0.041656315f, -0.0013598057f};
   const int sqrtHalf = 0x3F3504F3;
   const int one = 0x3F800000;
-  // Four blocks give the numbers of 16 neurons: each pair of words gives those of neurons i and i + 8.
-  const RandomBlock block = philox<7>(counter.key, neuron / 16 * 4 + neuron % 8 / 2, step, counter.trial, counter.task);
   const unsigned first = block.first(neuron & 1);
   const int second = block.last(neuron & 1);
   const float uniform = (float(first >> 1) + 0.5f) * 0x1p-31f;
@@ -88,10 +96,9 @@ __device__ inline double ln(double x) {
 }
 
 /** The same in double precision, see BoxMuller. */
-__device__ inline double normalNumber(const NoiseCounter& counter, int step, int neuron, double) {
+__device__ inline double normalNumber(const RandomBlock& block, int neuron, double) {
   const double sines[] = {-1.0 / 6, 1.0 / 120, -1.0 / 5040, 1.0 / 362880, -1.0 / 39916800};
   const double cosines[] = {1.0, -0.5, 1.0 / 24, -1.0 / 720, 1.0 / 40320, -1.0 / 3628800, 1.0 / 479001600};
-  const RandomBlock block = philox<10>(counter.key, neuron / 4, step, counter.trial, counter.task);
   const double uniform = (block.first(neuron & 2) + 0.5) * 0x1p-32;
   const double radius = sqrt(-2 * ln(uniform));
   const double quarterTurns = int(block.last(neuron & 2)) * 0x1p-30;
@@ -106,13 +113,34 @@ __device__ inline double normalNumber(const NoiseCounter& counter, int step, int
   return radius * ((second ? turn >= 2 : turn == 1 || turn == 2) ? -value : value);
 }
 
-/** The normal number of a neuron in a step from a table, see NormalTable. */
+/** The normal number of a neuron in a step. */
+template <typename Real>
+__device__ Real normalNumber(const NoiseCounter& counter, int step, int neuron, Real) {
+  return normalNumber(normalBlock(counter, step, neuron, Real()), neuron, Real());
+}
+
+/** Numbers in the table of normal numbers, and neurons whose numbers follow each other there, see NormalTable. */
+constexpr unsigned TABLE_SIZE = 1 << 15;
+constexpr unsigned TABLE_GROUP = 1024;
+
+/** The place in the table at which the group of a neuron begins in a step. */
+__device__ inline unsigned tablePlace(const NoiseCounter& counter, int step, unsigned neuron) {
+  return philox<10>(counter.key, neuron / TABLE_GROUP, step, counter.trial, 0).word[0];
+}
+
+/** The signs that a neuron and its neighbours have in a trial. */
+__device__ inline unsigned tableSigns(const NoiseCounter& counter, unsigned neuron) {
+  return philox<10>(counter.key, neuron / 32, 0, counter.trial, 1).word[0];
+}
+
+template <typename Real>
+__device__ Real tableNumber(const Real* table, unsigned place, unsigned signs, unsigned neuron) {
+  const Real number = table[(place + neuron % TABLE_GROUP) % TABLE_SIZE];
+  return int(signs << neuron % 32) < 0 ? -number : number;
+}
+
+/** The normal number of a neuron in a step from the table. */
 template <typename Real>
 __device__ Real tableNumber(const Real* table, const NoiseCounter& counter, int step, unsigned neuron) {
-  const unsigned size = 1 << 15;
-  const unsigned group = 1024;
-  const unsigned place = philox<10>(counter.key, neuron / group, step, counter.trial, 0).word[0] + neuron % group;
-  const unsigned signs = philox<10>(counter.key, neuron / 32, 0, counter.trial, 1).word[0];
-  const Real number = table[place % size];
-  return int(signs << neuron % 32) < 0 ? -number : number;
+  return tableNumber(table, tablePlace(counter, step, neuron), tableSigns(counter, neuron), neuron);
 }

@@ -11,6 +11,8 @@ import io.entrain.engine.simulation.NetworkMemory;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.engine.simulation.PartitionFactory;
+import io.entrain.engine.simulation.TrialSimulator;
+import io.entrain.gpu.batch.BatchedTrials;
 import io.entrain.gpu.driver.DeviceFacts;
 import io.entrain.gpu.driver.Devices;
 import io.entrain.gpu.driver.GpuDriver;
@@ -206,8 +208,19 @@ public final class GpuBackend implements Backend {
 
   @Override
   public PartitionFactory partitions(NetworkModel model) {
+    return new DevicePartitionFactory(usedOrFailed(), model);
+  }
+
+  /** A small network has one block for each trial. A larger one is divided among all blocks of a GPU, one trial after the other. */
+  @Override
+  public TrialSimulator trials(NetworkModel model, int threads) {
+    return BatchedTrials.of(model, this::usedOrFailed, threads, Backend.super.trials(model, threads));
+  }
+
+  /** If no device works, the first use of one gives the reason. */
+  private List<SharedDevice> usedOrFailed() {
     List<SharedDevice> used = used();
-    return new DevicePartitionFactory(used.isEmpty() ? devices : used, model);
+    return used.isEmpty() ? devices : used;
   }
 
   private List<SharedDevice> used() {

@@ -233,6 +233,12 @@ public final class Device {
     };
   }
 
+  /** Releases one array after all work before this call, without waiting for the garbage collector. */
+  public void free(DeviceBuffer array) {
+    arrays.stream().filter(memory -> memory.address() == array.address()).findAny()
+        .ifPresent(memory -> release(shared, stream, arrays, memory).run());
+  }
+
   /** Releases all arrays that were allocated here, or by {@link #in} another precision. If the device has failed, they stay there. */
   public void release() {
     synchronized (stream) {

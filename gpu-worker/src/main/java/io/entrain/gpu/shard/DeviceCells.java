@@ -18,6 +18,11 @@ public interface DeviceCells {
   /** Refuses the cells, as processors would, if their state has diverged since the last call. Of several trials, the first one counts. */
   default void requireBounded() {}
 
+  /** The memory that the state takes in all trials. */
+  default long stateBytes() {
+    return 0;
+  }
+
   /** Adds the structure with the constants and the state. */
   void addTo(KernelArguments arguments);
 

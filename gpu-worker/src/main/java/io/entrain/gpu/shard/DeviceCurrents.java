@@ -11,7 +11,7 @@ import io.entrain.network.NeuronRange;
 import java.util.List;
 
 /** Synaptic currents of a range of neurons, their constants, and the charge that will arrive. */
-final class DeviceCurrents {
+public final class DeviceCurrents {
   /** Currents that receive charge: balanced excitatory, balanced inhibitory and plastic. */
   private static final int CHARGED = 3;
 
@@ -27,7 +27,7 @@ final class DeviceCurrents {
   private final DeviceBuffer gainP;
   private final DeviceExternalInput external;
 
-  DeviceCurrents(Device device, SynapseConstants constants, NeuronRange range) {
+  public DeviceCurrents(Device device, SynapseConstants constants, NeuronRange range) {
     this.device = device;
     this.constants = constants;
     neurons = range.size();
@@ -52,11 +52,20 @@ final class DeviceCurrents {
   }
 
   /** Adds the structure {@code Currents}. */
-  void addTo(KernelArguments arguments) {
+  public void addTo(KernelArguments arguments) {
     arguments.pointer(ue).pointer(ui).pointer(up).pointer(noise).pointer(charge).pointer(leakP).pointer(gainP).int64(external.address());
     arguments.float64(-constants.dtMs() / constants.tauBaleMs()).float64(1 / constants.tauBaleMs());
     arguments.float64(-constants.dtMs() / constants.tauBaliMs()).float64(1 / constants.tauBaliMs());
     arguments.int32(neurons).int32(constants.delaySteps()).int32(constants.tauBaleMs() == constants.tauBaliMs() ? 1 : 0);
+  }
+
+  /** The number of a current in {@code Currents::measured}. */
+  public static int number(SynapticCurrent current) {
+    return switch (current) {
+      case TOTAL -> 0;
+      case PLASTIC -> 1;
+      case BALANCED -> 2;
+    };
   }
 
   /** Adds pointers to the balanced currents and the noise. */

@@ -85,6 +85,11 @@ final class DeviceEquationCells implements DeviceCells {
   }
 
   @Override
+  public long stateBytes() {
+    return state.bytes();
+  }
+
+  @Override
   public void addTo(KernelArguments arguments) {
     long address = code.address();
     for (int length : layout.programLengths()) {

@@ -85,6 +85,11 @@ final class DeviceGlifCells implements DeviceCells {
   }
 
   @Override
+  public long stateBytes() {
+    return state.bytes();
+  }
+
+  @Override
   public void addTo(KernelArguments arguments) {
     constants.forEach(arguments::pointer);
     adaptation.forEach(arguments::pointer);

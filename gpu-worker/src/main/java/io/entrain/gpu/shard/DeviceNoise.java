@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** White noise of a range of neurons. The device draws its numbers, if they follow from a counter; otherwise they are copied to it. */
-final class DeviceNoise {
+public final class DeviceNoise {
   private static final NoiseCounter UNUSED = new NoiseCounter(0, 0, 0, NoiseGenerator.COMPUTED);
 
   private final Device device;
@@ -35,7 +35,7 @@ final class DeviceNoise {
    * @param steps number of steps that are simulated at most at a time
    * @param inError whether errors and measured currents include a noise current
    */
-  DeviceNoise(Device device, Optional<WhiteNoise> noise, NeuronRange range, int steps, boolean inError) {
+  public DeviceNoise(Device device, Optional<WhiteNoise> noise, NeuronRange range, int steps, boolean inError) {
     this.device = device;
     this.range = range;
     this.steps = steps;
@@ -77,7 +77,7 @@ final class DeviceNoise {
   }
 
   /** Adds the structure {@code Noise}. */
-  void addTo(KernelArguments arguments) {
+  public void addTo(KernelArguments arguments) {
     add(arguments, amplitude);
     add(arguments, source == null ? null : numbers);
     add(arguments, counter.generator() == NoiseGenerator.TABLE ? table : null);

@@ -61,12 +61,7 @@ abstract class DeviceSampler {
 
   /** Adds the structure {@code Samples}. */
   final void addTo(KernelArguments target) {
-    int number = switch (current) {
-      case TOTAL -> 0;
-      case PLASTIC -> 1;
-      case BALANCED -> 2;
-    };
-    target.int64(sumAddress()).int32(number).int32(window.samplePeriod()).int32(window.stimOff());
+    target.int64(sumAddress()).int32(DeviceCurrents.number(current)).int32(window.samplePeriod()).int32(window.stimOff());
   }
 
   /** Adds the structure {@code Samples} for steps in which nothing is sampled. */

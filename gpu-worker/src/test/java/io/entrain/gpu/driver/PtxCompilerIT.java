@@ -42,6 +42,14 @@ final class PtxCompilerIT {
   /** Columns of P are copied by blocks of 256 threads, of which two then fit a multiprocessor. */
   private static final int MAX_COLUMN_REGISTERS = 128;
 
+  /** Two blocks with the 256 threads of a fitted network fit a multiprocessor, and so do two that draw inputs or reduce currents. */
+  private static final int MAX_BATCH_REGISTERS = 128;
+
+  /** The four neurons of a thread fit into registers only in the kernel that fits use. The others keep some of them in the cache. */
+  private static final String KERNEL_OF_FITS = "trials_lif_narrow_f32";
+
+  private static final int MAX_TRIAL_STACK_BYTES = 768;
+
   @BeforeAll
   static void loadCompiler() {
     String name = LibUtils.createLibraryFileName(LibUtils.createPlatformLibraryName("JNvPTXCompiler-" + JCudaVersion.get()));
@@ -55,8 +63,12 @@ final class PtxCompilerIT {
     int kernels = 0;
     while (kernel.find()) {
       String name = kernel.group(1);
-      assertThat(kernel.group(2)).as("stack of " + name).isEqualTo("0");
-      assertThat(kernel.group(3)).as("spilled registers of " + name).isEqualTo("0");
+      if (name.startsWith("trials_") && !name.equals(KERNEL_OF_FITS)) {
+        assertThat(Integer.parseInt(kernel.group(2))).as("stack of " + name).isLessThanOrEqualTo(MAX_TRIAL_STACK_BYTES);
+      } else {
+        assertThat(kernel.group(2)).as("stack of " + name).isEqualTo("0");
+        assertThat(kernel.group(3)).as("spilled registers of " + name).isEqualTo("0");
+      }
       assertThat(Integer.parseInt(kernel.group(4))).as("registers of " + name)
           .isLessThanOrEqualTo(most(name));
       kernels++;
@@ -67,6 +79,8 @@ final class PtxCompilerIT {
   private static int most(String kernel) {
     if (kernel.startsWith("gain")) {
       return MAX_GAIN_REGISTERS;
+    } else if (kernel.matches("(trials_lif_narrow|draw_inputs|reduce_currents).*")) {
+      return MAX_BATCH_REGISTERS;
     }
     return kernel.startsWith("columns") ? MAX_COLUMN_REGISTERS : MAX_REGISTERS;
   }
