@@ -11,7 +11,7 @@ final class RealDatasets {
   static int notFinite(RealArray values, int count) {
     switch (values) {
       case RealArray.Float32(float[] singles) -> {
-        for (int i = 0; i < count; i++) {
+        for (int i = areFinite(singles, count) ? count : 0; i < count; i++) {
           if (!Float.isFinite(singles[i])) {
             return i;
           }
@@ -26,6 +26,15 @@ final class RealDatasets {
       }
     }
     return -1;
+  }
+
+  /** A loop without an early exit, for which the compiler uses vector instructions. */
+  private static boolean areFinite(float[] values, int count) {
+    int largestBits = 0;
+    for (int i = 0; i < count; i++) {
+      largestBits = Math.max(largestBits, Float.floatToRawIntBits(values[i]) & Integer.MAX_VALUE);
+    }
+    return Float.isFinite(Float.intBitsToFloat(largestBits));
   }
 
   /** Reads {@code count} numbers, starting with element {@code from}, to the beginning of {@code target}. */
