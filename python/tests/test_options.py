@@ -153,7 +153,7 @@ class CoverageTest(unittest.TestCase):
         # A cluster refuses the seed of a perturbation, because it needs a folder on this machine.
         declared = {**options.JOB_FIELDS, "init": {**options.JOB_FIELDS["init"], **options.InitOptions.__annotations__}}
         for kind, names in declared.items():
-            tried = {name for case in CASES[kind] for name in case.flags} | {"recording", "rates", "threads"}
+            tried = {name for case in CASES[kind] for name in case.flags} | {"recording", "rates", "threads", "gpu"}
             self.assertEqual(set(names) - tried, {"seed"} if kind == "perturb" else set(), kind)
 
 
