@@ -3,6 +3,7 @@
 #include "gain.cuh"
 #include "history.cuh"
 #include "learned.cuh"
+#include "means.cuh"
 #include "records.cuh"
 #include "rounded.cuh"
 #include "rows.cuh"
@@ -136,6 +137,7 @@ KERNELS(steps_lif_alone, 1024, simulateAlone, LifArguments)
 KERNELS(steps_glif_alone, 1024, simulateAlone, GlifArguments)
 KERNELS(steps_equations, 1024, simulate, EquationArguments)
 KERNELS(add_samples, 128, addSamples, WindowArguments)
+KERNELS(add_to_means, 128, addToMeans, MeanArguments)
 KERNELS(correlate, 128, correlate, CorrelationArguments)
 KERNELS(deliver, 1024, deliverSteps, DeliveryArguments)
 KERNELS(draw_inputs, 256, drawInputs, DrawingArguments)

@@ -73,6 +73,12 @@ public final class DeviceCurrents {
     arguments.pointer(ue).pointer(ui).pointer(noise);
   }
 
+  /** Adds pointers to the parts of the total current, in the order in which they are summed. */
+  void addTotal(KernelArguments arguments) {
+    addBalanced(arguments);
+    arguments.pointer(up);
+  }
+
   /** Copies a current of every neuron of the range. */
   void copy(SynapticCurrent kind, double[] out) {
     switch (kind) {

@@ -5,6 +5,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.engine.learning.NoRows;
 import io.entrain.engine.simulation.CorrelationMeter;
 import io.entrain.engine.simulation.LearnedState;
+import io.entrain.engine.simulation.MeanCurrentObserver;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.Partition;
 import io.entrain.engine.simulation.TrialInputs;
@@ -59,6 +60,8 @@ class DevicePartition implements Partition {
   /** Samples currents in place of the observer; null: nothing does. */
   private @Nullable DeviceSampler sampler;
 
+  /** Sums the currents of all steps in place of the observer; null: nothing does. */
+  private @Nullable DeviceMeanCurrents means;
   private final DeviceBuffer currentSums;
 
   /** @param inputs the synapses onto the range, which several partitions may share */
@@ -125,7 +128,12 @@ class DevicePartition implements Partition {
       inputs.weights().rows().synchronise();
       exchange.begin();
       neurons.begin(kind, trialInputs);
-      if (trialObserver instanceof CorrelationMeter.OfRange meter) {
+      means = null;
+      if (trialObserver instanceof MeanCurrentObserver ofMeans) {
+        observer = TrialObserver.NOTHING;
+        sampler = null;
+        means = new DeviceMeanCurrents(device, ofMeans, neurons.currents(), range().size());
+      } else if (trialObserver instanceof CorrelationMeter.OfRange meter) {
         observer = TrialObserver.NOTHING;
         sampler = new DeviceCorrelation(device, meter, range(), targets, currentSums);
       } else {
@@ -155,7 +163,11 @@ class DevicePartition implements Partition {
       if (sampler != null) {
         end = sampler.prepare(step, end);
       }
+      end = means == null ? end : Math.min(end, means.nextSample(step));
       neurons.simulate(step, end, fired, spikes, sampler, connected);
+      if (means != null) {
+        means.after(end);
+      }
       if (end == TrialSegments.end(end, time) || observer.readsState(end)) {
         view.replay(lastShown + 1, end, fired, observer);
         lastShown = end;
@@ -229,6 +241,9 @@ class DevicePartition implements Partition {
       neurons.copySpikeCounts(counts);
       if (sampler != null) {
         sampler.end();
+      }
+      if (means != null) {
+        means.end();
       }
       view.showEnd();
       observer.ended(view);

@@ -1,6 +1,7 @@
 package io.entrain.training.metrics;
 
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.simulation.MeanCurrentObserver;
 import io.entrain.engine.simulation.RangeView;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.network.NeuronRange;
@@ -57,7 +58,7 @@ public final class CurrentStatistics implements TrialObserver {
     populationSums = all;
   }
 
-  private final class Accumulator implements RangeObserver {
+  private final class Accumulator implements MeanCurrentObserver {
     private final DoubleStream.Builder ofSteps = DoubleStream.builder();
     private final NeuronRange range;
     private final int spread;
@@ -82,31 +83,54 @@ public final class CurrentStatistics implements TrialObserver {
     }
 
     @Override
+    public int skippedSteps() {
+      return skip;
+    }
+
+    @Override
+    public int recordedNeurons() {
+      return spread;
+    }
+
+    @Override
     public void stepped(int step, RangeView view) {
       view.copyCurrents(SynapticCurrent.TOTAL, sample);
-      if (samples++ == 0) {
+      if (samples == 0) {
         System.arraycopy(sample, 0, origin, 0, sample.length);
       }
       for (int i = 0; i < sample.length; i++) {
         sum[i] += sample[i] - origin[i];
       }
+      addRecorded(sample, 0);
+    }
+
+    @Override
+    public void addRecorded(double[] currents, int at) {
+      if (samples++ == 0) {
+        System.arraycopy(currents, at, origin, 0, spread);
+      }
       double ofStep = 0;
       for (int i = 0; i < spread; i++) {
-        double distance = sample[i] - origin[i];
+        double distance = currents[at + i] - origin[i];
         squares[i] += distance * distance;
-        ofStep += Math.rint(sample[i] / RESOLUTION) * RESOLUTION;
+        ofStep += Math.rint(currents[at + i] / RESOLUTION) * RESOLUTION;
       }
       ofSteps.add(ofStep);
     }
 
     @Override
     public void ended(RangeView view) {
+      complete(origin, sum);
+    }
+
+    @Override
+    public void complete(double[] firstSamples, double[] sums) {
       addPopulationSums(ofSteps.build().toArray());
       for (int i = 0; i < range.size(); i++) {
-        mean[range.from() + i] = origin[i] + sum[i] / samples;
+        mean[range.from() + i] = firstSamples[i] + sums[i] / samples;
       }
       for (int i = 0; i < spread; i++) {
-        double variance = (squares[i] - sum[i] * sum[i] / samples) / (samples - 1);
+        double variance = (squares[i] - sums[i] * sums[i] / samples) / (samples - 1);
         deviation[range.from() + i] = Math.sqrt(Math.max(0, variance));
       }
     }
