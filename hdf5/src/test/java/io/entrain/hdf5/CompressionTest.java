@@ -85,7 +85,7 @@ class CompressionTest {
   @ValueSource(booleans = {true, false})
   void shouldDecideOnCompressionByTheValuesAfterLeadingZeros(boolean noise) {
     int columns = 70_001;
-    double[] values = noise ? new Random(1).doubles(4 * columns).toArray() : new Random(1).ints(4 * columns, 0, 3).asDoubleStream().toArray();
+    double[] values = new Random(1).doubles(4 * columns).map(value -> noise ? value : Math.rint(value)).toArray();
     Arrays.fill(values, 0, columns, 0);
     Path file = written(writer().compressed().doubles("a", values, 4, columns));
     assertThat(filters(file, "a").isEmpty()).isEqualTo(noise);
