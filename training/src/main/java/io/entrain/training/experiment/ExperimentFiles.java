@@ -85,7 +85,6 @@ public final class ExperimentFiles {
   /** Dataset with the numbers of the excitatory neurons, from 0. Absent if they are the first ones. */
   private static final String EXCITATORY = "excitatory";
 
-
   private final Path directory;
   private final ExperimentConfig config;
   final FileHeader header;
