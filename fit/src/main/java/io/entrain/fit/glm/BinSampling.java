@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  */
 record BinSampling(Timing timing, int samples, int parts) {
   /** Bins have fewer parts if the predictors of all trials would be more numbers than this, each of which takes 24 bytes. */
-  private static final long MAX_PREDICTORS = 25_000_000;
+  private static final long MAX_PREDICTORS = 15_000_000;
 
   /** As many samples as the finest filter needs, and a single part. */
   static BinSampling whole(SignalCode code) {

@@ -1,5 +1,6 @@
 package io.entrain.fit.glm;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.recordings.SignalLayout;
@@ -7,9 +8,9 @@ import io.entrain.training.experiment.Lags;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
 import io.entrain.training.experiment.SignalFeatures.Kind;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,42 +30,78 @@ final class FilterChoice {
 
   /** The cosines are spaced more widely if all channels together would have more, or if they would be more numbers in all bins. */
   private static final int MAX_COSINES = 600;
-  private static final int MAX_PREDICTORS = 20_000_000;
+  private static final int MAX_PREDICTORS = 15_000_000;
 
   /** The speed and the size of a signal are measured in at most so many trials. */
   private static final int MAX_TRIALS = 200;
+
+  /** The input neurons of the filter of a time series fire so many times as fast as others, because single spikes are noise. */
+  private static final double INPUT_SCALE = 2.5;
 
   private final Glm glm;
   private final SignalLayout layout;
   private final List<SignalTrial> trials;
 
-  /** {@code trials}: the training trials of all sessions. */
-  FilterChoice(Glm glm, List<SignalTrial> trials) {
+  private FilterChoice(Glm glm) {
     this.glm = glm;
-    this.trials = trials;
+    trials = glm.trials.stream().flatMap(List::stream).toList();
     layout = glm.code.layout();
   }
 
-  /** The features of the GLM, and after them the filters of one kind that it lacks. */
-  SignalCode withFilters(Kind kind) {
-    List<SignalFeatures> candidates = IntStream.range(0, layout.signals().size())
+  /** The GLM with the filters that it lacks. The squares come second, because the exponential of a linear filter would pass for one. */
+  static Glm addFilters(Glm glm) {
+    return new FilterChoice(new FilterChoice(glm).add(Kind.FILTER)).add(Kind.SQUARE_FILTER);
+  }
+
+  private Glm add(Kind kind) {
+    List<SignalFeatures> needed = supported(glm, candidates(kind, _ -> true));
+    if (needed.isEmpty()) {
+      return glm;
+    }
+    // A shifted copy hides the response at its own lag, so the lags are chosen without the copies.
+    SignalCode uncopied = glm.code.select(each -> each.aheadS() == 0 || !hasSignal(needed, each.signal()));
+    List<SignalFeatures> whole =
+        uncopied.equals(glm.code) ? needed : supported(glm.refitted(uncopied), candidates(kind, signal -> hasSignal(needed, signal)));
+    List<SignalFeatures> chosen = Stream.concat(whole.stream(), needed.stream().filter(each -> !hasSignal(whole, each.signal()))).toList();
+    long bins = (long) trials.size() * layout.timing().rows();
+    List<SignalFeatures> added = atMost((int) Math.min(MAX_COSINES, MAX_PREDICTORS / bins), chosen).stream()
+        .flatMap(fine -> Stream.of(fine, spaced(fine, COARSER * spacing(fine)))).map(each -> scaled(each, layout, trials)).toList();
+    Glm filtered = glm.refitted(uncopied.plus(added));
+    if (uncopied.equals(glm.code)) {
+      return filtered;
+    }
+    // A copy may have a tuning curve that no filter can give. But in the linear cross-validation, it also mimics the exponential.
+    Glm withCopies = glm.refitted(glm.code.plus(added));
+    return exceeds(withCopies.explained, filtered.explained) && exceeds(withCopies.nats(), filtered.nats()) ? withCopies : filtered;
+  }
+
+  private static boolean exceeds(double value, double other) {
+    return value - other > Glm.MIN_SHARE * Math.abs(other);
+  }
+
+  private static boolean hasSignal(List<SignalFeatures> features, int signal) {
+    return features.stream().anyMatch(each -> each.signal() == signal);
+  }
+
+  /** A filter over all lags for each channel of some signals. Events have no squares. */
+  private List<SignalFeatures> candidates(Kind kind, IntPredicate signals) {
+    return IntStream.range(0, layout.signals().size()).filter(signals)
         .filter(signal -> kind == Kind.FILTER || !layout.signals().get(signal).events()).boxed().flatMap(signal -> {
           int spacing = spacing(signal);
           int reach = SignalLayout.MARGIN / spacing * spacing;
           return columns(signal).mapToObj(column -> filter(kind, signal, column, new Lags(-reach, reach, spacing)));
         }).toList();
-    List<List<LagEvidence.Sums>> sums = candidates.isEmpty() ? List.of() : sums(candidates);
-    List<SignalFeatures> chosen = new ArrayList<>();
-    for (int signal : candidates.stream().mapToInt(SignalFeatures::signal).distinct().toArray()) {
-      int[] own = IntStream.range(0, candidates.size()).filter(i -> candidates.get(i).signal() == signal).toArray();
+  }
+
+  /** The candidates that would explain the residuals of a GLM, with the lags that they need. The channels of a signal count together. */
+  private static List<SignalFeatures> supported(Glm fitted, List<SignalFeatures> candidates) {
+    List<List<LagEvidence.Sums>> sums = candidates.isEmpty() ? List.of() : sums(fitted, candidates);
+    return candidates.stream().map(SignalFeatures::signal).distinct().flatMap(signal -> {
+      int[] own = Indices.where(candidates.size(), i -> candidates.get(i).signal() == signal);
       List<LagEvidence.Sums> ofSignal = sums.stream().flatMap(session -> Arrays.stream(own).mapToObj(session::get)).toList();
-      new LagEvidence(candidates.get(own[0]).filter().orElseThrow(), ofSignal).choose(glm.explained)
-          .ifPresent(lags -> Arrays.stream(own).forEach(i -> chosen.add(candidates.get(i).with(lags))));
-    }
-    long bins = (long) trials.size() * layout.timing().rows();
-    Stream<SignalFeatures> added = atMost((int) Math.min(MAX_COSINES, MAX_PREDICTORS / bins), chosen).stream()
-        .flatMap(fine -> Stream.of(fine, spaced(fine, COARSER * spacing(fine)))).map(each -> scaled(each, layout, trials));
-    return new SignalCode(layout, Stream.concat(glm.code.features().stream(), added).toList());
+      return new LagEvidence(candidates.get(own[0]).filter().orElseThrow(), ofSignal).choose(fitted.explained).stream()
+          .flatMap(lags -> Arrays.stream(own).mapToObj(i -> candidates.get(i).with(lags)));
+    }).toList();
   }
 
   /**
@@ -77,7 +114,7 @@ final class FilterChoice {
       Lags lags = fine.filter().orElseThrow();
       return fine.with(new Lags(lags.first() - 1, lags.last(), Math.ceilDiv(lags.spacing(), 2)));
     }).toList();
-    return finer.stream().map(each -> scaled(each, code.layout(), trials)).toList();
+    return finer.stream().map(each -> each.knots().isEmpty() ? scaled(each, code.layout(), trials) : each.with(0, 1, INPUT_SCALE)).toList();
   }
 
   private IntStream columns(int signal) {
@@ -142,14 +179,14 @@ final class FilterChoice {
   }
 
   /** The sums of each session and candidate. */
-  private List<List<LagEvidence.Sums>> sums(List<SignalFeatures> candidates) {
+  private static List<List<LagEvidence.Sums>> sums(Glm glm, List<SignalFeatures> candidates) {
     return IntStream.range(0, glm.sessions.size()).mapToObj(index -> {
       SessionSamples session = glm.sessions.get(index);
       List<LagEvidence.Sums> sums = candidates.stream().map(each -> new LagEvidence.Sums(each.size(), session.neurons.length)).toList();
       IntStream.range(0, 2).forEach(half -> session.half(half).forEach(block -> {
         List<double[]> residuals = glm.residuals(index, block);
         Parallel.forEach(candidates.size(), i -> {
-          SignalCode alone = new SignalCode(layout, List.of(candidates.get(i)));
+          SignalCode alone = new SignalCode(glm.code.layout(), List.of(candidates.get(i)));
           sums.get(i).add(half, BinSampling.whole(alone).encode(alone, block.trials()), residuals);
         });
       }));

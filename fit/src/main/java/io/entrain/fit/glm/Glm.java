@@ -3,6 +3,7 @@ package io.entrain.fit.glm;
 import static io.entrain.fit.glm.Predictors.TILE;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
@@ -13,8 +14,8 @@ import java.util.stream.IntStream;
 
 /** A Poisson regression of all sessions on given features, with cross-validated penalties. It holds their predictors, which are large. */
 final class Glm {
-  /** A signal is read ahead only if that adds this share to what all signals explain. */
-  private static final double MIN_SHARE_AHEAD = 0.03;
+  /** A filter, a lead or the copies beside a filter are used only if they add this share to what is explained. */
+  static final double MIN_SHARE = 0.03;
 
   /** The expected count in a part of a bin is that of the mean rate, times the exponential of the drive. */
   private record Exponential(double[] means, int parts) implements PoissonRegression.Link {
@@ -36,10 +37,13 @@ final class Glm {
 
   final SignalCode code;
   final BinSampling sampling;
+
+  /** The training trials of each session. */
+  final List<List<SignalTrial>> trials;
   final List<SessionSamples> sessions;
 
-  /** The weights of each session and tile. */
-  final List<List<double[]>> weights;
+  /** The weights of each session and tile. A regression that loses a comparison never needs them. */
+  final Lazy<List<List<double[]>>> weights;
 
   /** Whether each signal has copies that are read ahead. */
   final boolean[] ahead;
@@ -47,9 +51,13 @@ final class Glm {
   /** The sum of squares of the standardised counts that is explained in cross-validation. */
   final double explained;
 
+  /** The penalty of each feature. */
+  private final double[] featurePenalties;
+
   /** {@code trials} and {@code neurons}: those of each session. */
   Glm(SignalCode code, List<List<SignalTrial>> trials, List<int[]> neurons) {
     this.code = code;
+    this.trials = trials;
     sampling = BinSampling.divided(code, trials.stream().flatMap(List::stream).toList());
     sessions = IntStream.range(0, trials.size()).mapToObj(i -> new SessionSamples(code, sampling, trials.get(i), neurons.get(i))).toList();
     PenaltySearch search = new PenaltySearch(code, sessions);
@@ -59,15 +67,20 @@ final class Glm {
     if (code.features().stream().anyMatch(each -> each.aheadS() > 0)) {
       chooseAhead(search, penalties);
     }
-    double[] chosen = search.ofFeatures(without(penalties, this::isLeftOut));
-    weights = sessions.stream().map(session -> solve(session, chosen)).toList();
+    featurePenalties = search.ofFeatures(without(penalties, this::isLeftOut));
+    weights = new Lazy<>(() -> sessions.stream().map(this::solve).toList());
+  }
+
+  /** A regression of the same trials on other features. */
+  Glm refitted(SignalCode other) {
+    return new Glm(other, trials, sessions.stream().map(session -> session.neurons).toList());
   }
 
   private void chooseAhead(PenaltySearch search, double[] penalties) {
     double bySignals = explained - search.validate(without(penalties, each -> each.signal() >= 0)).explained();
     code.features().stream().filter(each -> each.aheadS() > 0).mapToInt(SignalFeatures::signal).distinct().forEach(signal -> {
       double added = explained - search.validate(without(penalties, each -> each.signal() == signal && each.aheadS() > 0)).explained();
-      ahead[signal] = bySignals > MIN_SHARE_AHEAD * Math.abs(explained) && added > MIN_SHARE_AHEAD * bySignals;
+      ahead[signal] = bySignals > MIN_SHARE * Math.abs(explained) && added > MIN_SHARE * bySignals;
     });
   }
 
@@ -79,26 +92,55 @@ final class Glm {
     return features.aheadS() > 0 && !ahead[features.signal()];
   }
 
-  private List<double[]> solve(SessionSamples session, double[] penalties) {
-    Predictors inverse = Predictors.inverse(session.gram, penalties);
+  private List<double[]> solve(SessionSamples session) {
+    Predictors inverse = Predictors.inverse(session.gram, featurePenalties);
     return Parallel.map(session.means.size(), tile -> {
       List<PoissonRegression.Block> blocks = session.blocks.stream()
           .map(block -> new PoissonRegression.Block(block.predictors(), block.transposed(), session.counts(block, tile))).toList();
       Exponential link = new Exponential(session.means.get(tile), sampling.parts());
-      return new PoissonRegression(blocks, link, penalties, new double[session.size * TILE]).solve(inverse);
+      return new PoissonRegression(blocks, link, featurePenalties, new double[session.size * TILE]).solve(inverse);
     });
+  }
+
+  /** The expected counts of the units of a tile in the bins of a block. */
+  private double[] expected(SessionSamples.Block block, double[] means, double[] ofTile) {
+    Exponential link = new Exponential(means, sampling.parts());
+    double[] ofParts = block.predictors().times(ofTile);
+    Arrays.setAll(ofParts, i -> link.expected(i % TILE, ofParts[i]));
+    return BinSampling.sums(ofParts, sampling.parts());
   }
 
   /** The counts of a block minus their expectations, over the root of the mean count, by tile; 0 where a unit was not observed. */
   List<double[]> residuals(int session, SessionSamples.Block block) {
+    return byTile(session, block, (count, expected, mean) -> (count - expected) / Math.sqrt(mean));
+  }
+
+  /** The log-likelihood of the training trials above that of the mean rates, minus the effective number of weights, as in Akaike's AIC. */
+  double nats() {
+    Term nats = (count, expected, mean) -> (count == 0 ? 0 : count * StrictMath.log(expected / mean)) - expected + mean;
+    return IntStream.range(0, sessions.size()).boxed()
+        .flatMap(session -> sessions.get(session).blocks.stream().flatMap(block -> byTile(session, block, nats).stream()))
+        .mapToDouble(Vectors::sum).sum() - sessions.stream().mapToDouble(this::effectiveWeights).sum();
+  }
+
+  private double effectiveWeights(SessionSamples session) {
+    Predictors inverse = Predictors.inverse(session.gram, featurePenalties);
+    return session.neurons.length * Vectors.sum(Vectors.of(session.size, i -> 1 - featurePenalties[i] * inverse.diagonal(i)));
+  }
+
+  /** A function of the count of a unit in a bin, its expectation, and the mean count of the unit. */
+  private interface Term {
+    double of(double count, double expected, double mean);
+  }
+
+  private List<double[]> byTile(int session, SessionSamples.Block block, Term term) {
     SessionSamples samples = sessions.get(session);
+    List<double[]> ofSession = weights.get().get(session);
     return Parallel.map(samples.means.size(), tile -> {
-      Exponential link = new Exponential(samples.means.get(tile), sampling.parts());
-      double[] ofParts = block.predictors().times(weights.get(session).get(tile));
-      Arrays.setAll(ofParts, i -> link.expected(i % TILE, ofParts[i]));
-      double[] expected = BinSampling.sums(ofParts, sampling.parts());
+      double[] means = samples.means.get(tile);
+      double[] expected = expected(block, means, ofSession.get(tile));
       double[] counts = samples.counts(block, tile);
-      return Vectors.of(counts.length, i -> Double.isNaN(counts[i]) ? 0 : (counts[i] - expected[i]) / Math.sqrt(link.means[i % TILE]));
+      return Vectors.of(counts.length, i -> Double.isNaN(counts[i]) ? 0 : term.of(counts[i], expected[i], means[i % TILE]));
     });
   }
 }

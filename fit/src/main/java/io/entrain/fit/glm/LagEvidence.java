@@ -1,5 +1,6 @@
 package io.entrain.fit.glm;
 
+import static io.entrain.fit.glm.Glm.MIN_SHARE;
 import static io.entrain.fit.glm.Predictors.TILE;
 
 import io.entrain.engine.linalg.Vectors;
@@ -23,14 +24,17 @@ final class LagEvidence {
   /** What a filter explains counts only beyond so many standard errors, because the best of many ranges is taken. */
   private static final double STANDARD_ERRORS = 5;
 
-  /** A filter, and then its lead, must add this share to what is explained without it. */
-  private static final double MIN_SHARE = 0.03;
-
   /** The ranges begin at multiples of about so many steps, and are widened by at least as many for the weak tails of a response. */
   private static final int RESOLUTION = 4;
 
-  /** A ridge penalty, relative to the sum of squares of a cosine. Without it, those of a smooth signal would be linearly dependent. */
-  private static final double RIDGE = 1e-6;
+  /**
+   * A ridge penalty, relative to the sum of the squared differences of neighbouring cosines. Without it, large weights that cancel would
+   * extrapolate a smooth signal, and a range would get the credit for a response beside it.
+   */
+  private static final double RIDGE = 0.1;
+
+  /** A further penalty, relative to the sums of squares, for a channel that is constant in a session. */
+  private static final double LEAST_RIDGE = 1e-9;
 
   /** The sums of one channel in one session. The last predictor is a constant, and those before it are the cosines. */
   static final class Sums {
@@ -62,8 +66,11 @@ final class LagEvidence {
     private DMatrixRMaj projections(int[] order) {
       DMatrixRMaj factor = new DMatrixRMaj(Arrays.stream(order).mapToObj(row -> Vectors.select(gram[row], order)).toArray(double[][]::new));
       DMatrixRMaj projections = new DMatrixRMaj(order.length, 2 * units);
+      int constant = gram.length - 1;
+      double differences = Vectors.mean(Vectors.of(constant - 1, i -> gram[i][i] + gram[i + 1][i + 1] - 2 * gram[i][i + 1]));
+      double least = LEAST_RIDGE * (gram[constant][constant] + gram[0][0] + 1);
       for (int row = 0; row < order.length; row++) {
-        factor.add(row, row, RIDGE * (factor.get(row, row) + 1));
+        factor.add(row, row, least + (order[row] == constant ? 0 : RIDGE * differences));
         for (int column = 0; column < 2 * units; column++) {
           int unit = column % units;
           projections.set(row, column, products[column / units][unit / TILE][order[row] * TILE + unit % TILE]);

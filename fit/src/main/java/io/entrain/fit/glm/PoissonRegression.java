@@ -23,6 +23,9 @@ public final class PoissonRegression {
   /** No step raises the logarithm of a rate by more, since the curvature holds only nearby. */
   private static final double MAX_CHANGE = 2;
 
+  /** A step has overshot if the slope along it has turned, and has this share of its former size. A secant then takes a part back. */
+  private static final double OVERSHOOT = 0.5;
+
   /** How the drive X w of each unit of the tile gives its expected count. */
   public interface Link {
     double expected(int unit, double drive);
@@ -61,26 +64,40 @@ public final class PoissonRegression {
   /** Returns the weights. {@code inverse}: the preconditioner, which is the inverse of X'X plus the penalties. */
   public double[] solve(Predictors inverse) {
     double[] direction = new double[weights.length];
+    double[] descent = descent();
     double[] lastDescent = new double[weights.length];
     double[] lastNorms = new double[TILE];
     double total = 0;
     for (int iteration = 0; iteration < MAX_ITERATIONS; iteration++) {
-      double[] descent = descent();
       double[] preconditioned = inverse.times(descent);
       double[] norms = dots(descent, preconditioned);
       double[] overlaps = dots(lastDescent, preconditioned);
+      double[] remaining = dots(descent, direction);
       for (int i = 0; i < direction.length; i++) {
         int unit = i % TILE;
         double kept = lastNorms[unit] > 0 ? Math.max(0, (norms[unit] - overlaps[unit]) / lastNorms[unit]) : 0;
-        direction[i] = preconditioned[i] + kept * direction[i];
+        // After an overshoot, the last direction leads uphill, and the search would end there.
+        direction[i] = preconditioned[i] + (kept * remaining[unit] < -OVERSHOOT * norms[unit] ? 0 : kept) * direction[i];
       }
-      double gain = step(direction, dots(descent, direction));
+      double[] slopes = dots(descent, direction);
+      double[][] changes = blocks.stream().map(block -> block.predictors.times(direction)).toArray(double[][]::new);
+      double[] lengths = lengths(direction, changes, slopes);
+      move(direction, changes, lengths);
+      double gain = Vectors.dot(lengths, slopes) / 2;
       total += gain;
       if (gain <= TOLERANCE * total) {
         break;
       }
       lastDescent = descent;
       lastNorms = norms;
+      descent = descent();
+      double[] after = dots(descent, direction);
+      double[] back = Vectors.of(
+          TILE, unit -> after[unit] < -OVERSHOOT * slopes[unit] ? lengths[unit] * after[unit] / (slopes[unit] - after[unit]) : 0);
+      if (Arrays.stream(back).anyMatch(length -> length < 0)) {
+        move(direction, changes, back);
+        descent = descent();
+      }
     }
     return weights;
   }
@@ -123,11 +140,10 @@ public final class PoissonRegression {
     return errors;
   }
 
-  /** Takes a step of Fisher scoring along the direction of each unit, and returns the expected gain of all. */
-  private double step(double[] direction, double[] slopes) {
+  /** The length of a step of Fisher scoring along the direction of each unit. {@code changes}: X times the direction, by block. */
+  private double[] lengths(double[] direction, double[][] changes, double[] slopes) {
     double[] curvatures = dots(direction, Vectors.of(direction.length, i -> penalties[i] * direction[i]));
     double[] largest = new double[TILE];
-    double[][] changes = blocks.stream().map(block -> block.predictors.times(direction)).toArray(double[][]::new);
     for (int block = 0; block < changes.length; block++) {
       double[] ofCounts = new double[changes[block].length];
       for (int i = 0; i < ofCounts.length; i++) {
@@ -139,13 +155,14 @@ public final class PoissonRegression {
         curvatures[bin % TILE] += ofBins[bin] == 0 ? 0 : ofBins[bin] * ofBins[bin] / expected[block][bin];
       }
     }
-    double[] lengths =
-        Vectors.of(TILE, unit -> slopes[unit] > 0 ? Math.min(slopes[unit] / curvatures[unit], MAX_CHANGE / largest[unit]) : 0);
+    return Vectors.of(TILE, unit -> slopes[unit] > 0 ? Math.min(slopes[unit] / curvatures[unit], MAX_CHANGE / largest[unit]) : 0);
+  }
+
+  private void move(double[] direction, double[][] changes, double[] lengths) {
     addScaled(weights, direction, lengths);
     for (int block = 0; block < changes.length; block++) {
       addScaled(drives[block], changes[block], lengths);
     }
-    return Vectors.dot(lengths, slopes) / 2;
   }
 
   /** Adds each column of a tile, times its own factor, to another tile. */

@@ -75,6 +75,12 @@ public final class Predictors {
     return other;
   }
 
+  /** The element of a row in the column with the same number. */
+  double diagonal(int row) {
+    int entry = Arrays.binarySearch(indices, offsets[row], offsets[row + 1], row);
+    return entry < 0 ? 0 : values[entry];
+  }
+
   public double[] times(double[] tile) {
     return addProduct(tile, new double[rows.length * TILE]);
   }

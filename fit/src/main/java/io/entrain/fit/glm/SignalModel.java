@@ -39,6 +39,26 @@ public final class SignalModel {
 
   /** Fits the regression. Without {@code withSignals}, it has only the time and the condition, and so is a smoothed PSTH. */
   public SignalModel(TrainingSet training, boolean withSignals) {
+    this(fit(training, withSignals), training.description().neurons().rows());
+  }
+
+  /** {@code units}: the number of those in all sessions. */
+  SignalModel(Glm glm, int units) {
+    trials = glm.trials.stream().flatMap(List::stream).toList();
+    neurons = glm.sessions.stream().map(session -> session.neurons).toList();
+    code = glm.code;
+    sampling = glm.sampling;
+    used = code.select(each -> each.signal() >= 0 && !glm.isLeftOut(each));
+    weights = glm.weights.get();
+    meanRatesHz = new double[units];
+    for (SessionSamples session : glm.sessions) {
+      for (int unit = 0; unit < session.neurons.length; unit++) {
+        meanRatesHz[session.neurons[unit]] = session.means.get(unit / TILE)[unit % TILE] / code.layout().timing().binWidthS();
+      }
+    }
+  }
+
+  private static Glm fit(TrainingSet training, boolean withSignals) {
     Session recording = training.description();
     TrialSignals signals = training.signals();
     List<TrainingTrials> recorded = training.sessions();
@@ -48,30 +68,10 @@ public final class SignalModel {
     if (recorded.isEmpty() || ofSessions.stream().anyMatch(own -> own.size() < MIN_TRIALS)) {
       throw new ConfigException(training.path() + ": learning signals needs at least " + MIN_TRIALS + " training trials in each session");
     }
-    trials = ofSessions.stream().flatMap(List::stream).toList();
-    neurons = recorded.stream().map(session -> session.part().neurons()).toList();
-    SignalCode all = FeatureChoice.of(signals.layout(), trials, recording.tasks().size());
-    Glm glm = withSignals ? withFilters(all, ofSessions) : new Glm(all.select(each -> each.kind() == Kind.TIME), ofSessions, neurons);
-    code = glm.code;
-    sampling = glm.sampling;
-    used = code.select(each -> each.signal() >= 0 && !glm.isLeftOut(each));
-    weights = glm.weights;
-    meanRatesHz = new double[recording.neurons().rows()];
-    for (SessionSamples session : glm.sessions) {
-      for (int unit = 0; unit < session.neurons.length; unit++) {
-        meanRatesHz[session.neurons[unit]] = session.means.get(unit / TILE)[unit % TILE] / code.layout().timing().binWidthS();
-      }
-    }
-  }
-
-  /** The squares come second, because the exponential of a linear filter would pass for one. */
-  private Glm withFilters(SignalCode unfiltered, List<List<SignalTrial>> ofSessions) {
-    Glm glm = new Glm(unfiltered, ofSessions, neurons);
-    for (Kind kind : List.of(Kind.FILTER, Kind.SQUARE_FILTER)) {
-      SignalCode filtered = new FilterChoice(glm, trials).withFilters(kind);
-      glm = filtered.equals(glm.code) ? glm : new Glm(filtered, ofSessions, neurons);
-    }
-    return glm;
+    SignalCode code = FeatureChoice.of(signals.layout(), ofSessions.stream().flatMap(List::stream).toList(), recording.tasks().size())
+        .select(each -> withSignals || each.kind() == Kind.TIME);
+    Glm glm = new Glm(code, ofSessions, recorded.stream().map(session -> session.part().neurons()).toList());
+    return withSignals ? FilterChoice.addFilters(glm) : glm;
   }
 
   /** The centres of the bins, s after the beginning of the window. */
@@ -86,8 +86,7 @@ public final class SignalModel {
 
   /** All features of the signals that the regression uses, with their delayed copies, and the input neurons for its filters. */
   public SignalCode copies() {
-    Stream<SignalFeatures> unfiltered = used.features().stream().filter(each -> each.filter().isEmpty());
-    return new SignalCode(code.layout(), Stream.concat(unfiltered, FilterChoice.inputs(used, trials).stream()).toList());
+    return used.select(each -> each.filter().isEmpty()).plus(FilterChoice.inputs(used, trials));
   }
 
   /** Only the present: the events themselves, and the newest value of each time series that the regression uses. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns the signals of a trial into a row of features for each time. */
 public record SignalCode(SignalLayout layout, List<SignalFeatures> features) {
@@ -29,6 +30,10 @@ public record SignalCode(SignalLayout layout, List<SignalFeatures> features) {
 
   public SignalCode select(Predicate<SignalFeatures> chosen) {
     return new SignalCode(layout, features.stream().filter(chosen).toList());
+  }
+
+  public SignalCode plus(List<SignalFeatures> more) {
+    return new SignalCode(layout, Stream.concat(features.stream(), more.stream()).toList());
   }
 
   /** The features at ascending times after the beginning of the window, {@code [time][feature]}. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param intervals of the quadratic B-splines along each axis, of which there are two more than intervals
  * @param aheadS the signal is read so much later; below 0, it is a delayed copy
  * @param conditions the number of conditions that have their own copies of the functions; 1 if all share them
- * @param scale multiplies all of them, so that the largest value in the training trials is 1
+ * @param scale multiplies all of them, usually so that the largest value in the training trials is 1
  * @param lags the cosines of a filter; null for the other kinds
  */
 public record SignalFeatures(
