@@ -59,10 +59,10 @@ public record SettingsCheck(GivenSettings settings, FitMethod method, @Nullable 
    * @param resolutions its rates in each length of rows that they may get
    */
   public static void requireSuitable(ExperimentConfig config, List<EstimatedRates> resolutions) {
-    FitMethod method = FitMethod.of(config);
+    EstimatedRates rates = resolutions.getFirst();
+    FitMethod method = FitMethod.of(config).forRecording(rates.session());
     method.requireSupported(config);
     int units = RecordedUnits.of(config).count();
-    EstimatedRates rates = resolutions.getFirst();
     if (units != rates.neurons()) {
       throw new ConfigException(
           "%s = %d: must be %d, the number of recorded units"

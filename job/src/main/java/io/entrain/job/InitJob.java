@@ -188,6 +188,9 @@ public final class InitJob {
     if (request.sources.embed && estimates.isPresent()) {
       return embed(estimates.get(), chosen, provenance, loaded.experiment());
     }
+    recording.filter(file -> !FitMethod.learnsMeanResponsesOf(file.session()) && FitMethod.of(loaded.experiment()).learnsMeanResponses())
+        .ifPresent(
+            file -> reporter.warn(Warning.Kind.RECORDING, file + ": only its mean rates are learned; 'entrain fit' learns its signals"));
     return FitMethod.of(loaded.experiment()).hasHiddenPopulation()
         ? calibrate(chosen, provenance, loaded.experiment())
         : initialise(directory, chosen, provenance, reporter);

@@ -11,6 +11,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.upgrade.EarlierRecordings;
 import io.entrain.files.DataFileException;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Session;
@@ -121,7 +122,8 @@ final class RecordingValidator {
    */
   static Optional<String> requireCompatible(
       StoredNetwork stored, RecordingFile recording, SpikeTrains network, SpikeTrains recorded, int fold) {
-    return requireCompatible(stored, recording, network, recorded, fold, true).otherTimes();
+    String advice = FitMethod.of(stored.config()).whyNoInputChanges().isEmpty() ? "; a test with `shift` simulates such trials" : "";
+    return requireCompatible(stored, recording, network, recorded, fold, true).otherTimes().map(note -> note + advice);
   }
 
   /**
@@ -172,7 +174,7 @@ final class RecordingValidator {
             .mapToObj(
                 laterMs -> String.format(
                     Locale.ROOT,
-                    "%s comes %.0f ms %s than in the trials that the network has learned; a test with `shift` simulates such trials",
+                    "%s comes %.0f ms %s than in the trials that the network has learned",
                     event.getKey(), Math.abs(laterMs), laterMs > 0 ? "later" : "earlier"));
       }).findFirst();
     }

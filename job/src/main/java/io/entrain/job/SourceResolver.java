@@ -87,11 +87,17 @@ public final class SourceResolver {
     refuse("`keep_external_input`", sources.keepExternalInput, rule);
   }
 
-  /** Refuses the sources that would choose what a method chooses itself, and a fold whose activity is also in the other ones. */
+  /** Refuses sources that choose what a method chooses itself, a fold whose activity is also in the others, and signals to be embedded. */
   static void requireSupported(InitSources sources, FitMethod method) {
     method.requireSupportedSources(Json.of(sources).propertyStream().map(Map.Entry::getKey).toList());
-    sources.targetFiles().stream().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent())
-        .forEach(file -> StoredFolds.requireSeparate(file, sources.heldOutFold().orElse(0), true));
+    sources.targetFiles().stream().map(RecordingFile::new).filter(file -> file.sessionIfConverted().isPresent()).forEach(file -> {
+      if (sources.embed && !FitMethod.learnsMeanResponsesOf(file.session())) {
+        throw new ConfigException(
+            file + ": has signals, but an embedding learns only the mean rates of each condition. Convert the recording without "
+                + "`signals` to embed these, or learn the signals with 'entrain fit'");
+      }
+      StoredFolds.requireSeparate(file, sources.heldOutFold().orElse(0), true);
+    });
   }
 
   private @Nullable FeedForwardSource feedForwardRates() {

@@ -79,11 +79,16 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals {
 
   /** The method with these inputs that learns a recording. Throws a {@link ConfigException} if the inputs cannot carry its signals. */
   default FitMethod forRecording(Session recording) {
-    if (!TrialSignals.areIn(recording)) {
+    if (learnsMeanResponsesOf(recording)) {
       return this;
     }
     return withSignals().orElseThrow(
         () -> new ConfigException("`inputs` " + name() + ": cannot learn the signals of this recording; use `inputs` tiled or pulses"));
+  }
+
+  /** Whether the methods for a recording learn its mean responses. Those for a recording with signals learn its single trials. */
+  static boolean learnsMeanResponsesOf(Session recording) {
+    return !TrialSignals.areIn(recording);
   }
 
   /** The method that adds the signals of each trial to these inputs; empty if there is none. */

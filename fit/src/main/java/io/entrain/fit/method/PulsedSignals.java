@@ -1,5 +1,7 @@
 package io.entrain.fit.method;
 
+import io.entrain.config.ConfigException;
+import io.entrain.config.ExperimentConfig;
 import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.pulses.PulseParameters;
@@ -15,6 +17,14 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
   /** The ridge penalty, which does not depend on the number of conditions. */
   private static final double PENALTY = 0.015;
   private static final double LEAD_IN_MS = 60;
+
+  /** With signals, tiled inputs would refuse most of these parameters, too. */
+  @Override
+  public void requireSupported(ExperimentConfig config) {
+    Pulses.unsupported(config).ifPresent(problem -> {
+      throw new ConfigException(problem);
+    });
+  }
 
   @Override
   public SignalCode code(SignalModel model) {

@@ -53,6 +53,8 @@ record Pulses() implements FitMethod {
    */
   private static final int EFFECT_RUNS = 3;
 
+  private static final String OR_TILED = ", or use `inputs` tiled";
+
   private static final Set<String> SUPPORTED_SOURCES =
       Set.of("rates", "dataset", "time_axis", "rows", "fold", "tasks", "itasks", "stimulus_limit");
 
@@ -81,22 +83,33 @@ record Pulses() implements FitMethod {
 
   @Override
   public void requireSupported(ExperimentConfig config) {
+    unsupported(config).ifPresent(problem -> {
+      throw new ConfigException(problem + OR_TILED);
+    });
+  }
+
+  /** The first parameter that such a network cannot have, with the reason. */
+  static Optional<String> unsupported(ExperimentConfig config) {
     SynapseConfig synapses = config.dynamics().synapses();
     PluginConfig wiring = config.generators().plasticWiring();
     int hidden = RecordedUnits.of(config).hiddenCount();
-    refuse(config.dynamics().learning().bounds().exist(), "plastic_wiring.sign = dale, weight_bound", "has neither Dale's law nor bounds");
-    refuse(synapses.k() > 0, "K = " + synapses.k(), "has no static synapses");
-    refuse(hidden > PulseParameters.MAX_HIDDEN, "Ni = " + hidden, "has at most " + PulseParameters.MAX_HIDDEN + " hidden neurons");
-    refuse(
-        !(synapses.tauPlasMs() instanceof NeuronValues.Uniform(double tauMs) && tauMs <= PulseParameters.MAX_DECAY_MS), "tau_plas",
-        "needs one value of at most " + PulseParameters.MAX_DECAY_MS + " ms, because slower synapses would hold its memory");
-    refuse(
-        !wiring.plugin().equals(SharedPlasticWiring.class.getName()), "plastic_wiring.plugin = " + wiring.plugin(), "has its own wiring");
-    refuse(
-        wiring.integer("Linh") != hidden, "Linh = " + wiring.integer("Linh"),
-        "has synapses from all of its hidden neurons, of which there are " + hidden);
-    Stream.of("wpee", "wpie", "wpei", "wpii")
-        .forEach(key -> refuse(wiring.number(key) != 0, key, "begins with the weights of a regression"));
+    if (config.dynamics().learning().bounds().exist()) {
+      return Optional.of(problem("plastic_wiring.sign = dale, weight_bound", "has neither Dale's law nor bounds"));
+    } else if (synapses.k() > 0) {
+      return Optional.of(problem("K = " + synapses.k(), "has no static synapses"));
+    } else if (hidden > PulseParameters.MAX_HIDDEN) {
+      return Optional.of(problem("Ni = " + hidden, "has at most " + PulseParameters.MAX_HIDDEN + " hidden neurons"));
+    } else if (!(synapses.tauPlasMs() instanceof NeuronValues.Uniform(double tauMs) && tauMs <= PulseParameters.MAX_DECAY_MS)) {
+      String rule = "needs one value of at most " + PulseParameters.MAX_DECAY_MS + " ms, because slower synapses would hold its memory";
+      return Optional.of(problem("tau_plas", rule));
+    } else if (!wiring.plugin().equals(SharedPlasticWiring.class.getName())) {
+      return Optional.of(problem("plastic_wiring.plugin = " + wiring.plugin(), "has its own wiring"));
+    } else if (wiring.integer("Linh") != hidden) {
+      String rule = "has synapses from all of its hidden neurons, of which there are " + hidden;
+      return Optional.of(problem("Linh = " + wiring.integer("Linh"), rule));
+    }
+    return Stream.of("wpee", "wpie", "wpei", "wpii").filter(key -> wiring.number(key) != 0).findFirst()
+        .map(key -> problem(key, "begins with the weights of a regression"));
   }
 
   @Override
@@ -109,11 +122,15 @@ record Pulses() implements FitMethod {
     }
   }
 
-  /** Refuses a setting if it is given. {@code rule}: the end of a sentence about the network. */
   private static void refuse(boolean given, String setting, String rule) {
     if (given) {
-      throw new ConfigException("%s: a network with `inputs` pulses %s; leave this out, or use `inputs` tiled".formatted(setting, rule));
+      throw new ConfigException(problem(setting, rule) + OR_TILED);
     }
+  }
+
+  /** {@code rule}: the end of a sentence about the network. */
+  private static String problem(String setting, String rule) {
+    return "%s: a network with `inputs` pulses %s; leave this out".formatted(setting, rule);
   }
 
   @Override

@@ -78,11 +78,6 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
   }
 
   @Override
-  default void requireSupported(ExperimentConfig config) {
-    ofAverages().requireSupported(config);
-  }
-
-  @Override
   default void requireSupportedSources(List<String> given) {
     ofAverages().requireSupportedSources(given);
   }
@@ -135,9 +130,11 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
     return new Description("", averages.hiddenNeurons(), targets, averages.initialWeights(), "");
   }
 
+  /** The baseline is the GLM. */
   @Override
   default Optional<String> adviceBelowBaseline() {
-    return ofAverages().adviceBelowBaseline();
+    return Optional.of("With pulses, the hidden neurons have to keep the past of the signals. The default fit gets it from its inputs.")
+        .filter(_ -> generatesActivity());
   }
 
   @Override
