@@ -3,6 +3,7 @@ package io.entrain;
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CompareFoldsJob;
 import io.entrain.job.fit.CrossValidationJob;
@@ -87,6 +88,11 @@ public final class CrossValidation {
   /** The mean over the fits of their scores with cut synapses; empty unless all of them have these. */
   public Optional<Ablation> ablation() {
     return Optional.ofNullable(result.ablation());
+  }
+
+  /** The mean over the fits of their scores in single trials; empty unless the recording has signals. The shares are then unknown. */
+  public Optional<SignalScore> signals() {
+    return Optional.ofNullable(result.signals());
   }
 
   /** The warnings of the fits. Those that differ only in their numbers appear once. */

@@ -28,6 +28,7 @@ import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.coupling.SingleTrialScore;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
@@ -163,6 +164,12 @@ public final class CompareJob {
     SpikeTrains first = sessions.getFirst().read();
     RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold, 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
+    if (!FitMethod.of(network.config()).learnsMeanResponses()) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "This compares only means over trials that had other signals. The network has learned single trials, so judge it by the bits "
+              + "per spike of its fit.");
+    }
     if (PartlyObserved.lacksTimes(recording.path())) {
       reporter.warn(
           Warning.Kind.RECORDING,

@@ -120,7 +120,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
    *
    * @param loop checkpoint that is used; 0: the untrained network
    */
-  static Optional<Warning> warning(StoredNetwork network, int loop) {
+  public static Optional<Warning> warning(StoredNetwork network, int loop) {
     return loop == 0 || !learnedRecording(network.path())
         ? Optional.empty()
         : read(network).warning(loop);

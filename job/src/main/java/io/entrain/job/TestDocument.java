@@ -23,8 +23,9 @@ final class TestDocument {
     List<TestCorrelations> tasks = results.correlations();
     int loop = results.checkpointLoop();
     double meanHz = Vectors.mean(results.tasks(), TestResults.Task::meanRateHz);
-    if (result.newSignals()) {
-      Document simulated = Document.of(Words.format("With these signals, the neurons fire at %.1f Hz on average.", meanHz), "");
+    if (result.signals() != TestJob.Signals.NONE) {
+      String signals = result.signals() == TestJob.Signals.NEW ? "these signals" : "the signals of the training trials";
+      Document simulated = Document.of(Words.format("With %s, the neurons fire at %.1f Hz on average.", signals, meanHz), "");
       Warning.notes(result.warnings()).forEach(simulated::note);
       return simulated;
     }

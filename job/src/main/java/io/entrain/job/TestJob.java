@@ -7,6 +7,8 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.recordings.conversion.Choice;
 import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;
@@ -34,8 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Simulates trials without learning, and saves them in {@code test.h5}. */
 public final class TestJob {
-  /** What was measured, and the files that have it. {@code newSignals}: the trials had signals for which no targets are known. */
-  public record Result(TestResults results, List<Path> files, List<Warning> warnings, boolean newSignals) implements JobEvent {
+  /** Which signals the trials had. With any, the mean targets of a condition do not apply to them. */
+  public enum Signals {
+    NONE, LEARNED, NEW
+  }
+
+  /** What was measured, and the files that have it. */
+  public record Result(TestResults results, List<Path> files, List<Warning> warnings, Signals signals) implements JobEvent {
 
     public Document document() {
       return TestDocument.of(this);
@@ -83,7 +90,9 @@ public final class TestJob {
     TestResults results = HardwareChoice.run(
         backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, hold, reporter, reporter),
         reporter.context());
-    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings(), !request.signals.isEmpty());
+    Signals usual = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses() ? Signals.NONE : Signals.LEARNED;
+    Signals signals = request.signals.isEmpty() ? usual : Signals.NEW;
+    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings(), signals);
   }
 
   /** The currents onto the hidden neurons, or onto the others. */

@@ -1,10 +1,8 @@
 package io.entrain.request;
 
-import io.entrain.config.ConfigException;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
-import io.entrain.fit.method.FitMethod;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +41,6 @@ public final class FitSpec extends FitChoices {
     return merged;
   }
 
-  /**
-   * Checks that a network of this method can have what the options ask for.
-   *
-   * @throws ConfigException if it cannot
-   */
-  public void requireSuitableFor(FitMethod method) {
-    method.requireSupported(new FitMethod.Options(couplings, Boolean.TRUE.equals(variability), excitatory != null, hidden));
-  }
-
   /** The value of {@link #variability}, or its default. */
   public boolean hasVariability() {
     return RecordedNetwork.method(inputs).hasTrialCurrents(variability);
@@ -60,17 +49,6 @@ public final class FitSpec extends FitChoices {
   /** Whether {@link #variability} is left open, or names its default. */
   public boolean hasDefaultVariability() {
     return hasVariability() == withVariability(null).hasVariability();
-  }
-
-  /** The options as a fit stores them. If its method never has couplings and trial currents, they say so. */
-  public FitSpec resolvedFor(FitMethod method) {
-    if (method.connectsRecordedUnits()) {
-      return this;
-    }
-    requireSuitableFor(method);
-    FitSpec spec = withVariability(false);
-    spec.noCouplings = true;
-    return spec;
   }
 
   public FitSpec withFold(@Nullable Integer other) {

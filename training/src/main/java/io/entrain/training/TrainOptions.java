@@ -107,6 +107,11 @@ public record TrainOptions(
     return new TrainOptions(loops, 1, false, null, Duration.ofMinutes(CHECKPOINT_MINUTES), 0);
   }
 
+  /** The same options without validations, and so without early stopping. */
+  public TrainOptions withoutValidation() {
+    return new TrainOptions(loops, correlationInterval, saveBest, restorePoint, checkpointEvery, checkpointLoops);
+  }
+
   /** The same options for a run that starts from this checkpoint; null: from the beginning. */
   public TrainOptions from(@Nullable RestorePoint point) {
     return new TrainOptions(loops, correlationInterval, saveBest, point, checkpointEvery, checkpointLoops, validation, patience);

@@ -55,13 +55,17 @@ public class TrainOutput extends JobConsole {
     screen.detail(RunText.loopHeader(isValidated()));
   }
 
+  private int lastLoop() {
+    return Objects.requireNonNull(request).options().loops();
+  }
+
   private boolean isValidated() {
     return Objects.requireNonNull(request).options().validation() != null;
   }
 
   @Override
   public final void loopCompleted(LoopSummary summary) {
-    if (command == null || summary.validation() != null) {
+    if (command == null || summary.validation() != null || !isValidated() && summary.loop() == lastLoop()) {
       screen.detail(RunText.loop(summary, isValidated()));
     }
     if (command == null && !screen.isRead()) {

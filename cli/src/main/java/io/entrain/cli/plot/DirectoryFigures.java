@@ -11,10 +11,12 @@ import io.entrain.result.Figure;
 import io.entrain.result.Grid;
 import io.entrain.result.Panel;
 import io.entrain.result.Series;
+import io.entrain.result.figure.HeldOutTrialFigure;
 import io.entrain.result.figure.LearningCurveFigure;
 import io.entrain.result.figure.TestFigures;
 import io.entrain.result.provenance.StoredResult;
 import io.entrain.result.provenance.StoredResults;
+import io.entrain.result.table.PredictedTrialsFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.experiment.ExperimentDirectory;
@@ -58,6 +60,10 @@ public final class DirectoryFigures implements Figures {
       if (tested.recordedRates() && neurons == null) {
         files.add(figures.typicalNeurons(directory));
       }
+    }
+    if (Files.exists(directory.resolve(ResultFiles.HELD_OUT_TRIALS)) && !PredictedTrialsFile.read(directory, 1).trials().isEmpty()) {
+      StoredResults.in(directory).heldOutTrials().filter(trials -> trials.state() != StoredResult.State.STALE)
+          .ifPresent(_ -> files.add(HeldOutTrialFigure.of(directory)));
     }
     files.addAll(learningCurve(directory, tested));
     List<ResourceFile.Row> resources = ResourceFile.read(directory);

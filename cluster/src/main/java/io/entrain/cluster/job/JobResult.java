@@ -8,7 +8,6 @@ import io.entrain.comparison.VarianceShare;
 import io.entrain.config.ConfigException;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
-import io.entrain.job.CompareJob;
 import io.entrain.job.EmbedJob;
 import io.entrain.job.InitJob;
 import io.entrain.job.PerturbJob;
@@ -91,7 +90,7 @@ public sealed interface JobResult {
         Optional<VarianceShare> share =
             evaluation.comparison().map(compared -> compared.results().score()).filter(VarianceShare::hasSignal);
         Score score = new Score(
-            evaluation.comparison().map(CompareJob.Result::heldOutFold).orElse(0), evaluation.loop(),
+            evaluation.heldOutFold(), evaluation.loop(),
             share.map(each -> each.explained().value()).orElse(null),
             share.map(each -> each.explained().error()).orElse(null),
             share.map(each -> each.explainedByMean().value()).orElse(null), evaluation.determined(),

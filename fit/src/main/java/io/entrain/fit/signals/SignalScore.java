@@ -31,10 +31,16 @@ public record SignalScore(
         .map(json -> Json.read(json.get("signals"), SignalScore.class));
   }
 
+  /** The scores in the summaries of several fits; empty unless each has one. */
+  public static List<SignalScore> ofFits(List<Path> summaries) {
+    List<SignalScore> fits = summaries.stream().flatMap(summary -> read(summary).stream()).toList();
+    return fits.size() == summaries.size() ? fits : List.of();
+  }
+
   /** The mean over the fits of a cross-validation, with standard errors over all their trials; empty unless each has a score. */
   public static Optional<SignalScore> mean(List<Path> summaries) {
-    List<SignalScore> fits = summaries.stream().flatMap(summary -> read(summary).stream()).toList();
-    if (fits.isEmpty() || fits.size() < summaries.size()) {
+    List<SignalScore> fits = ofFits(summaries);
+    if (fits.isEmpty()) {
       return Optional.empty();
     }
     // Fits with other seeds score the same trials, and have the same PSTH there.

@@ -1,29 +1,48 @@
 package io.entrain.job.fit;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
+import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.JobContext;
 import io.entrain.perturbation.Estimate;
 import io.entrain.request.CompareRequest;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.table.FoldMeans;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Compares the stored scores of two cross-validations of one recording, fold by fold. Writes no files. */
 public final class CompareFoldsJob {
   /**
-   * The noise-corrected R^2 of both cross-validations, as fractions with their standard errors over folds.
+   * The scores of both cross-validations, with their standard errors over folds.
    *
    * @param difference that of the first minus that of the other one. Its error is paired, so the noise that both share cancels
    */
   public record Result(
-      Path directory, Path otherDirectory, Estimate explained, Estimate otherExplained, Estimate difference, List<FoldMeans.Pair> folds) {
+      Path directory, Path otherDirectory, Estimate explained, Estimate otherExplained, Estimate difference, List<FoldMeans.Pair> folds,
+      Measure measure) {
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public Document document() {
       return CompareFoldsDocument.of(this);
     }
+  }
+
+  /** What the scores are. */
+  public enum Measure {
+    /** The noise-corrected R^2, as a fraction. */
+    EXPLAINED_VARIANCE,
+    /** The score of networks that have learned signals. */
+    BITS_PER_SPIKE
   }
 
   private CompareFoldsJob() {}
@@ -50,16 +69,35 @@ public final class CompareFoldsJob {
           "%s and %s: have learned different recordings, so their folds cannot be paired; use one converted file for both"
               .formatted(first, other));
     }
-    FoldMeans own = scores(first, ownPlan);
-    FoldMeans others = scores(other, otherPlan);
+    List<FoldScore> ownFits = scores(first, ownPlan);
+    List<FoldScore> otherFits = scores(other, otherPlan);
+    if (!FitMethod.of(StoredNetwork.in(ownFits.getFirst().directory()).config()).learnsMeanResponses()) {
+      double[] ownBits = bitsOfFolds(ownFits);
+      double[] otherBits = bitsOfFolds(otherFits);
+      double[] differences = Vectors.difference(ownBits, otherBits);
+      List<FoldMeans.Pair> pairs = IntStream.range(0, differences.length)
+          .mapToObj(fold -> new FoldMeans.Pair(fold + 1, ownBits[fold], otherBits[fold], differences[fold])).toList();
+      return new Result(
+          first, other, Estimate.of(ownBits), Estimate.of(otherBits), Estimate.of(differences), pairs, Measure.BITS_PER_SPIKE);
+    }
+    FoldMeans own = FoldMeans.of(ownFits);
+    FoldMeans others = FoldMeans.of(otherFits);
     if (!own.hasSameTrials(others)) {
       throw new ConfigException(
           "%s and %s: were scored in different conditions or times, so their scores cannot be compared".formatted(first, other));
     }
-    return new Result(first, other, own.explained(), others.explained(), own.minus(others), own.pairs(others));
+    return new Result(first, other, own.explained(), others.explained(), own.minus(others), own.pairs(others), Measure.EXPLAINED_VARIANCE);
   }
 
-  private static FoldMeans scores(Path directory, CrossValidationPlan plan) {
+  /** The score of the networks in single trials, averaged over the seeds of each fold. */
+  private static double[] bitsOfFolds(List<FoldScore> fits) {
+    ToDoubleFunction<FoldScore> bits =
+        fit -> SignalScore.read(fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).map(SignalScore::network).orElse(Double.NaN);
+    return fits.stream().collect(Collectors.groupingBy(FoldScore::fold, TreeMap::new, Collectors.averagingDouble(bits))).values().stream()
+        .mapToDouble(Double::doubleValue).toArray();
+  }
+
+  private static List<FoldScore> scores(Path directory, CrossValidationPlan plan) {
     List<CrossValidationPlan.Fit> fits = plan.fits(directory);
     List<FoldOutcome> outcomes = fits.stream().map(
         fit -> FoldOutcome.stored(fit, plan.spec().loops).orElseThrow(
@@ -68,6 +106,6 @@ public final class CompareFoldsJob {
     NetworkReleases.mixture(fits.stream().map(CrossValidationPlan.Fit::directory).toList()).ifPresent(reason -> {
       throw new ConfigException(directory + ": " + reason);
     });
-    return FoldMeans.of(outcomes.stream().map(FoldOutcome::score).toList());
+    return outcomes.stream().map(FoldOutcome::score).toList();
   }
 }

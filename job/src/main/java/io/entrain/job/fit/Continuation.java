@@ -131,8 +131,9 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     if (recorded != null) {
       Inputs inputs = RecordedNetwork.inputs(ConfigLoader.inspect(network).experiment());
       FitSpec now = chosen ? spec : spec.withInputs(inputs);
-      FitMethod method = method(inputs);
-      Map<String, String> after = fixedOptions(now.resolvedFor(method));
+      MethodOptions options = MethodOptions.of(inputs, recording.session());
+      FitMethod method = options.method();
+      Map<String, String> after = fixedOptions(options.resolved(now));
       fixedOptions(recorded.withInputs(inputs)).forEach((name, before) -> {
         if (!Set.of("fold", "hidden", "variability").contains(name)) {
           addDifference(name, before, after.get(name), differences);
@@ -180,14 +181,9 @@ record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec giv
     if (requested != inputs) {
       throw refusal("`inputs` " + requested.text(), "has the parameters for this value: " + inputs.text());
     }
-    given.requireSuitableFor(method(inputs));
+    MethodOptions.of(inputs, recording.session()).requireSupported(given);
     requireHidden(given, config, work.directory());
     return inputs;
-  }
-
-  /** The method that learns the recording with these inputs. */
-  FitMethod method(Inputs inputs) {
-    return RecordedNetwork.method(inputs).forRecording(recording.session());
   }
 
   /** Refuses a number of hidden neurons that these parameters do not have. */

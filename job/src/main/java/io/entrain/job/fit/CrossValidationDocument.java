@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.comparison.StimulationScore;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareDocument;
 import io.entrain.job.Warning;
@@ -12,7 +13,9 @@ import io.entrain.result.Document.Step;
 import io.entrain.result.Table;
 import io.entrain.result.Table.Tone;
 import io.entrain.result.Words;
+import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.verdict.ConnectivityCheck;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,13 +26,13 @@ final class CrossValidationDocument {
 
   static Document of(CrossValidationJob.Result study) {
     Document document = Document.of(answer(study), study.subject());
-    Optional.ofNullable(study.signals()).ifPresent(score -> SignalFindings.addTo(document, score));
-    if (!Double.isNaN(study.explained().mean())) {
-      document.finding(
-          "Held-out R\u00b2", Words.wholePercent(study.explained().mean(), study.explained().error()), Tone.BOLD,
-          CompareDocument.baseline(study.denoisedBaseline().mean(), study.psthBaseline().mean()) + "; s.e. over folds");
+    SignalScore signals = study.signals();
+    if (signals == null) {
+      addFolds(study, document);
+    } else {
+      SignalFindings.addTo(document, signals, FitMethod.of(StoredNetwork.in(study.fits().getFirst().directory()).config()));
+      addFoldsWithSignals(study, document);
     }
-    addFolds(study, document);
     Table details = document.detail("");
     Optional.ofNullable(study.ablation()).ifPresent(ablation -> FitDocument.addAblation(ablation, document, details));
     int passed = (int) study.fits().stream().filter(FoldScore::determined).count();
@@ -78,7 +81,24 @@ final class CrossValidationDocument {
     return "The network " + CompareDocument.relation(difference.mean(), difference.error());
   }
 
+  private static void addFoldsWithSignals(CrossValidationJob.Result study, Document document) {
+    Table table = document.detail("Bits per spike in each fit", "FOLD", "SEED", "TRIALS", "NETWORK", "GLM", "PSTH", "NETWORK MINUS GLM");
+    List<SignalScore> scores = study.signalsOfFits();
+    for (int fit = 0; fit < scores.size(); fit++) {
+      SignalScore score = scores.get(fit);
+      table.add(
+          String.valueOf(study.fits().get(fit).fold()), String.valueOf(study.fits().get(fit).seed()), String.valueOf(score.trials()),
+          SignalFindings.bits(score.network()), SignalFindings.bits(score.glm()), SignalFindings.bits(score.psth()),
+          SignalFindings.bits(score.networkMinusGlm()));
+    }
+  }
+
   private static void addFolds(CrossValidationJob.Result study, Document document) {
+    if (!Double.isNaN(study.explained().mean())) {
+      document.finding(
+          "Held-out R\u00b2", Words.wholePercent(study.explained().mean(), study.explained().error()), Tone.BOLD,
+          CompareDocument.baseline(study.denoisedBaseline().mean(), study.psthBaseline().mean()) + "; s.e. over folds");
+    }
     Table table = document.detail(
         "Noise-corrected R\u00b2 in the held-out trials", "FOLD", "SEED", "TRIALS", "NETWORK", "DENOISED BASELINE", "PSTH BASELINE",
         "CONNECTIVITY CHECK");

@@ -15,8 +15,8 @@ import io.entrain.engine.parallel.Parallel;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
-import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareJob;
@@ -39,6 +39,7 @@ import io.entrain.request.FitSpec;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Refits;
+import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.table.FoldMeans;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.VisibilityTimeout;
@@ -108,6 +109,12 @@ public final class CrossValidationJob {
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public @Nullable SignalScore signals() {
       return SignalScore.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList()).orElse(null);
+    }
+
+    /** The score of each fit in single trials; empty unless they have learned signals. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public List<SignalScore> signalsOfFits() {
+      return SignalScore.ofFits(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList());
     }
 
     /** The mean over the fits of their scores in each stimulation. */
@@ -230,7 +237,7 @@ public final class CrossValidationJob {
     Optional<CrossValidationPlan> continued = earlier.filter(_ -> request.recording == null);
     FitSpec given = request.spec().over(continued.map(CrossValidationPlan::spec).orElse(new FitSpec()));
     if (!hasParameters()) {
-      request.spec().requireSuitableFor(RecordedNetwork.method(given.inputs).forRecording(session));
+      MethodOptions.of(given.inputs, session).requireSupported(request.spec());
     }
     FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED));
     int seeds = Objects.requireNonNullElse(request.seeds, continued.map(CrossValidationPlan::seeds).orElse(1));
@@ -339,7 +346,7 @@ public final class CrossValidationJob {
     CrossValidationPlan.merge(fits, ended.stream().map(FoldOutcome::warnings).toList()).forEach(reporter::warn);
     FoldMeans means = FoldMeans.of(scores);
     boolean unscored = !scores.isEmpty() && Double.isNaN(means.explained().mean());
-    if (unscored && SignalScore.read(scores.getFirst().directory().resolve(ProvenanceFile.FIT_SUMMARY)).isEmpty()) {
+    if (unscored && FitMethod.of(StoredNetwork.in(scores.getFirst().directory()).config()).learnsMeanResponses()) {
       reporter.warn(
           Warning.Kind.NOT_COMPARED,
           "The fits have no mean score, because noise hides the responses in held-out trials; convert with fewer `folds`.");
@@ -413,7 +420,8 @@ public final class CrossValidationJob {
 
     @Override
     public void report(JobEvent event) {
-      if (event instanceof TrainJob.Started || event instanceof TrainJob.Result || event instanceof CompareJob.Result) {
+      if (event instanceof TrainJob.Started || event instanceof TrainJob.Result || event instanceof CompareJob.Result
+          || event instanceof FitJob.SingleTrialsScored) {
         steps.incrementAndGet();
       }
     }

@@ -183,7 +183,8 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
   }
 
   private void reportParameters(EstimatedRates rates, AlignmentCheck alignment) {
-    Stream.concat(alignment.warnings().stream(), rates.eventWarnings().stream())
+    List<String> ofMeans = method().learnsMeanResponses() ? rates.eventWarnings() : List.of();
+    Stream.concat(alignment.warnings().stream(), ofMeans.stream())
         .forEach(warning -> reporter.warn(Warning.Kind.EVENTS, SafeText.printableWords(warning)));
     List<String> events =
         rates.sessionEvents().describe(rates.session()).stream().map(SafeText::printableWords).map(OptionNames::neutral).toList();

@@ -18,6 +18,7 @@ import io.entrain.result.Document.Step;
 import io.entrain.result.Table;
 import io.entrain.result.Table.Tone;
 import io.entrain.result.Words;
+import io.entrain.result.figure.HeldOutTrialFigure;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.verdict.ConnectivityCheck;
 import java.util.Comparator;
@@ -36,20 +37,44 @@ final class FitDocument {
   private FitDocument() {}
 
   static Document of(FitJob.Evaluation fit, List<Warning> warnings) {
+    return fit.method().learnsMeanResponses() ? ofMeanResponses(fit, warnings) : ofSingleTrials(fit, warnings);
+  }
+
+  private static Document ofSingleTrials(FitJob.Evaluation fit, List<Warning> warnings) {
+    String answer = fit.signals().map(SignalFindings::answer).orElse("The network has no held-out score: it has learned all trials.");
+    Document document = Document.of(answer, recording(fit.recording()));
+    Table about = describeCheckpoint(fit, document);
+    fit.signals().ifPresent(score -> SignalFindings.addTo(document, score, fit.method()));
+    addConnectivity(fit, warnings, document);
+    addWarnings(fit, warnings, document, about);
+    if (fit.method().generatesActivity()) {
+      document.next().add(recoveryStep(fit.recording().session().timing()));
+    }
+    document.next().add(Step.REPORT);
+    fit.signals().ifPresent(_ -> document.attachments().add(HeldOutTrialFigure.of(fit.directory())));
+    return document;
+  }
+
+  /** Adds the first of the details, and returns them. */
+  private static Table describeCheckpoint(FitJob.Evaluation fit, Document document) {
+    Table about = document.detail("");
+    about.say("The scored checkpoint, which other commands use by default, is that of loop " + fit.loop() + ".");
+    return about;
+  }
+
+  private static Document ofMeanResponses(FitJob.Evaluation fit, List<Warning> warnings) {
     boolean failed = Warning.first(warnings, Kind.FAILED_FIT).isPresent();
     Optional<CompareJob.Result> comparison = fit.comparison();
     String answer = failed
         ? "The fit has failed: the network explains much less than its baseline."
-        : fit.signals().map(SignalFindings::answer).or(() -> comparison.map(CompareDocument::answer))
+        : comparison.map(CompareDocument::answer)
             .orElse("The network is trained, but has no held-out score: the recording has only mean rates.");
     int hidden = fit.ablation().map(Ablation::hiddenNeurons).orElse(0);
     Document document = Document.of(answer, recording(fit.recording()) + (hidden > 0 ? "; " + hidden + " hidden neurons" : ""));
-    Table about = document.detail("");
-    about.say("The scored checkpoint, which other commands use by default, is that of loop " + fit.loop() + ".");
+    Table about = describeCheckpoint(fit, document);
 
-    fit.signals().ifPresent(score -> SignalFindings.addTo(document, score));
     comparison.ifPresent(compared -> CompareDocument.addScore(compared, document));
-    comparison.filter(_ -> fit.signals().isEmpty()).flatMap(FitDocument::missingScore).ifPresent(about::say);
+    comparison.flatMap(FitDocument::missingScore).ifPresent(about::say);
     fit.verdict().ifPresent(verdict -> {
       if (verdict.limit() == FitVerdict.Limit.RECORDING) {
         about.say(verdict.text());
@@ -66,7 +91,7 @@ final class FitDocument {
     });
     addWarnings(fit, warnings, document, about);
 
-    if (!failed && fit.generatesActivity()) {
+    if (!failed && fit.method().generatesActivity()) {
       document.next().add(recoveryStep(fit.recording().session().timing()));
     } else if (!failed && fit.determined() && fit.misaligned()) {
       about.say("Align the trials before you try perturbations: responses that come early or late together look like couplings.");
@@ -148,7 +173,7 @@ final class FitDocument {
     switch (check) {
       case PASSED -> document.finding("Connectivity", "check passed", Tone.GOOD, evidence + "not a proof");
       case FAILED -> document.finding("Connectivity", "check failed", Tone.BAD, evidence + "weights undetermined");
-      case NOT_POSSIBLE -> addUncheckedConnectivity(fit.generatesActivity() && fit.signals().isEmpty(), document);
+      case NOT_POSSIBLE -> addUncheckedConnectivity(fit.method().generatesActivity() && fit.method().learnsMeanResponses(), document);
     }
     Table details = document.detail("Connectivity check: " + check.text());
     if (doubt.isPresent()) {
@@ -173,7 +198,7 @@ final class FitDocument {
       boolean answered = switch (warning.kind()) {
         case FAILED_FIT, NOT_COMPARED -> true;
         case LOW_VARIABILITY -> fit.comparison().flatMap(compared -> compared.results().variability()).isPresent();
-        case COUPLINGS -> fit.generatesActivity();
+        case COUPLINGS -> fit.method().generatesActivity();
         default -> false;
       };
       if (answered) {

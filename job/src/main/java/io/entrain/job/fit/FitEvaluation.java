@@ -4,7 +4,6 @@ import io.entrain.comparison.Ablation;
 import io.entrain.comparison.ComparisonResults;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.VarianceShare;
-import io.entrain.engine.simulation.Backend;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Json;
 import io.entrain.files.SafeText;
@@ -37,12 +36,9 @@ import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
-import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestOptions;
-import io.entrain.training.TestedNetwork;
 import io.entrain.training.checkpoint.Checkpoint;
 import io.entrain.training.checkpoint.CheckpointStore;
-import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -77,11 +73,16 @@ record FitEvaluation(
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
     warnIfLearned(prepared.plan().spec().predict);
     warnOfContradictedTypes(prepared);
-    FitJob.Evaluation scored = evaluate(prepared);
+    Checkpoint selected = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops);
+    boolean means = method().learnsMeanResponses();
+    FitJob.Evaluation scored = means ? scoreMeans(prepared) : scoreSingleTrials(prepared, WeightsId.of(selected));
+    ResultInputs inputs = means
+        ? inputs(scored)
+        : new ResultInputs(scored.loop(), WeightsId.of(selected).digest(), recording.sha256(), scored.heldOutFold(), 0);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        scored.ablation().orElse(null), scored.signals().orElse(null), reporter.warnings(), inputs(scored),
-        FitDocument.of(scored, reporter.warnings()));
+        scored.ablation().orElse(null), scored.signals().orElse(null), reporter.warnings(),
+        inputs, FitDocument.of(scored, reporter.warnings()));
     AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
@@ -107,8 +108,12 @@ record FitEvaluation(
   }
 
   private List<String> trialChecksums() {
-    return TRIAL_FILES.stream().map(directory.path()::resolve).filter(Files::exists).map(file -> Provenance.Recording.of(file).sha256())
-        .toList();
+    List<String> names = method().learnsMeanResponses() ? TRIAL_FILES : List.of(ResultFiles.HELD_OUT_TRIALS);
+    return names.stream().map(directory.path()::resolve).filter(Files::exists).map(file -> Provenance.Recording.of(file).sha256()).toList();
+  }
+
+  private FitMethod method() {
+    return FitMethod.of(directory.loaded().experiment());
   }
 
   /** Whether the directory still has the trials of an earlier evaluation of the same network. */
@@ -119,7 +124,7 @@ record FitEvaluation(
   private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
     if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
-      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of(), false);
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of(), TestJob.Signals.NONE);
     }
     int simulated = ScoringTrials
         .of(
@@ -141,45 +146,36 @@ record FitEvaluation(
     });
   }
 
-  private FitJob.Evaluation evaluate(FitPreparation.Prepared prepared) {
-    Provenance provenance = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops);
+  private FitJob.Evaluation scoreMeans(FitPreparation.Prepared prepared) {
     boolean repeated = isRepeated(prepared.plan());
     TestJob.Result test = test(prepared, repeated);
     reporter.report(test);
     StoredNetwork network = StoredNetwork.in(directory);
     Optional<CompareJob.Result> comparison = compare(network, prepared.scoredFold(), prepared.plan().spec());
-    Optional<String> alignment = LearnedRecording.estimatedRates(provenance)
+    Optional<String> alignment = LearnedRecording.estimatedRates(network.provenance())
         .flatMap(file -> ConvertedRecording.session(file).flatMap(learned -> TrialEvents.alignmentNote(file, learned)))
         .map(SafeText::printableWords);
-    FitMethod method = FitMethod.of(network.config());
-    Optional<FitVerdict> verdict = comparison.filter(_ -> method.learnsMeanResponses())
-        .filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
-        .map(compared -> verdict(compared, method, alignment));
+    Optional<FitVerdict> verdict = comparison.filter(compared -> !Double.isNaN(compared.results().score().explainable().value()))
+        .map(compared -> verdict(compared, method(), alignment));
     List<Path> files = Stream.concat(test.files().stream(), comparison.stream().flatMap(compared -> compared.files().stream())).toList();
     int loop = test.results().checkpointLoop();
     boolean determined = Identifiability.read(network).isDetermined(loop);
     Optional<VarianceShare> score = comparison.map(compared -> compared.results().score());
     Path summary = directory.path().resolve(ProvenanceFile.FIT_SUMMARY);
-    Optional<Ablation> ablation = !method.learnsMeanResponses()
-        ? Optional.empty()
-        : Ablation.read(summary).filter(_ -> repeated)
-            .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
-    Optional<SignalScore> signals = !method.learnsMeanResponses() && prepared.scoredFold() > 0
-        ? SignalScore.read(summary).filter(_ -> repeated).or(() -> Optional.of(scoreSignals(prepared, loop)))
-        : Optional.empty();
-    boolean generated = FitMethod.of(directory.loaded().experiment()).generatesActivity();
-    FitJob.Started recorded = new FitJob.Started(recording.session(), trials);
+    Optional<Ablation> ablation = Ablation.read(summary).filter(_ -> repeated)
+        .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
     return new FitJob.Evaluation(
-        loop, comparison, verdict, ablation, signals, recorded, determined, alignment.isPresent(), generated, files);
+        directory.path(), method(), loop, comparison.map(CompareJob.Result::heldOutFold).orElse(0), comparison, verdict, ablation,
+        Optional.empty(), new FitJob.Started(recording.session(), trials), determined, alignment.isPresent(), files);
   }
 
-  /** It reads the currents in every few steps, which only processors in this process can do quickly. */
-  private SignalScore scoreSignals(FitPreparation.Prepared prepared, int loop) {
-    TestedNetwork network = TestedNetwork.open(
-        new LocalExperiment(directory, Backend.processors()), new RestorePoint.Loop(loop), reporter.context().parallelism(),
-        reporter::warn);
-    return SignalScoring
-        .score(network, directory.files(), estimates.of(prepared.scoredFold(), prepared.plan().spec()), recording, reporter);
+  private FitJob.Evaluation scoreSingleTrials(FitPreparation.Prepared prepared, WeightsId weights) {
+    int fold = prepared.scoredFold();
+    Optional<SignalScore> score = new SignalEvaluation(directory, recording, reporter)
+        .run(weights, () -> estimates.of(fold, prepared.plan().spec()), isRepeated(prepared.plan()));
+    return new FitJob.Evaluation(
+        directory.path(), method(), weights.loop(), fold, Optional.empty(), Optional.empty(), Optional.empty(), score,
+        new FitJob.Started(recording.session(), trials), false, false, List.of(directory.path().resolve(ResultFiles.HELD_OUT_TRIALS)));
   }
 
   private FitVerdict verdict(CompareJob.Result compared, FitMethod method, Optional<String> alignment) {
@@ -195,7 +191,7 @@ record FitEvaluation(
   }
 
   /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
-  private Provenance selectCheckpoint(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
+  private Checkpoint selectCheckpoint(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
     CheckpointStore store = Checkpoints.store(directory);
     Checkpoint newest = store.list().getFirst();
     Provenance before = ProvenanceFile.read(directory.path());
@@ -204,9 +200,8 @@ record FitEvaluation(
     if (before.selection() == null || before.selection().lastLoop() != newest.loop()) { // a repeated fit deletes nothing
       store.keepOnly(selected.loop());
     }
-    Provenance provenance = before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection);
-    ProvenanceFile.replace(provenance, directory.path());
-    return provenance;
+    ProvenanceFile.replace(before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection), directory.path());
+    return selected;
   }
 
   private Optional<CompareJob.Result> compare(StoredNetwork network, int fold, FitSpec spec) {

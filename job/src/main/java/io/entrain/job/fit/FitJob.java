@@ -7,6 +7,7 @@ import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareJob;
@@ -26,6 +27,7 @@ import io.entrain.request.FitRequest;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.StoredDesign;
 import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.TrainOptions;
 import io.entrain.training.experiment.ExperimentDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,18 +56,21 @@ public final class FitJob {
    * How good the fitted network is.
    *
    * @param loop the checkpoint that was scored, and that later jobs use by default
-   * @param comparison empty if the recording has mean rates only
-   * @param verdict empty if there is no comparison, if the noise of the recorded trials is not known, or if they have signals
+   * @param heldOutFold the fold of the score, from 1; 0 if no trials are known to be held out
+   * @param comparison that of the mean responses; empty if the recording has mean rates only, or if the network has learned single trials
+   * @param verdict empty if there is no comparison, or if the noise of the recorded trials is not known
    * @param ablation where the responses come from; empty if the network has no score
    * @param signals the score in single trials; empty if the recording has no signals, or if no trials are held out
    * @param recording what is known of the recorded trials
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
-   * @param generatesActivity whether the network has only brief pulses as inputs
    * @param files all results that were written, besides those of the initialisation and the checkpoints
    */
   public record Evaluation(
+      Path directory,
+      FitMethod method,
       int loop,
+      int heldOutFold,
       Optional<CompareJob.Result> comparison,
       Optional<FitVerdict> verdict,
       Optional<Ablation> ablation,
@@ -73,7 +78,6 @@ public final class FitJob {
       Started recording,
       boolean determined,
       boolean misaligned,
-      boolean generatesActivity,
       List<Path> files) {}
 
   /** The fit begins, with this recording. */
@@ -91,6 +95,9 @@ public final class FitJob {
 
   /** The targets are calibrated, and the directory is initialised. */
   public record Calibrated() implements JobEvent {}
+
+  /** The network of this loop has been scored in single held-out trials. */
+  public record SingleTrialsScored(SignalScore score, int loop) implements JobEvent {}
 
   private final FitRequest request;
   private final DesignOverrides overrides;
@@ -165,7 +172,9 @@ public final class FitJob {
 
   private TrainJob.Result train(ExperimentDirectory directory, FitPlan plan, FitDesign design) {
     int tasks = directory.files().ofTrainedTasks(trials.conditions()).size();
-    TrainJob.Request training = new TrainJob.Request(directory.path(), design.trainOptions(tasks, plan.spec().loops), true);
+    TrainOptions options = design.trainOptions(tasks, plan.spec().loops);
+    boolean validates = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses(); // a validation compares means over trials
+    TrainJob.Request training = new TrainJob.Request(directory.path(), validates ? options : options.withoutValidation(), true);
     if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }

@@ -10,7 +10,6 @@ import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.calibration.CouplingFallback;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
-import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.variability.RecordedVariability;
 import io.entrain.job.CalibrationStage;
 import io.entrain.job.LearnedRecording;
@@ -114,10 +113,10 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     Inputs inputs = hasParameters() && !ownParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
-    FitMethod method = continuation.method(inputs);
-    request.spec.requireSuitableFor(method);
+    MethodOptions options = MethodOptions.of(inputs, recording.session());
+    options.requireSupported(request.spec);
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
-    FitSpec spec = given.resolvedFor(method).withFold(fold).withInputs(inputs)
+    FitSpec spec = options.resolved(given).withFold(fold).withInputs(inputs)
         .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
     DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));

@@ -83,9 +83,14 @@ record FoldOutcome(int formatVersion, FoldScore score, List<Warning> warnings) {
 
   private static FoldScore score(Fit fit, FitJob.Result result) {
     FitJob.Evaluation evaluation = result.evaluation().orElseThrow();
-    VarianceShare share = evaluation.comparison().orElseThrow().results().score();
+    String digest = ResultInputs.ofFit(fit.directory()).orElseThrow().weightsDigest();
+    if (evaluation.comparison().isEmpty()) { // the summary of the fit has its score in single trials
+      return new FoldScore(
+          fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, evaluation.signals().orElseThrow().trials(), Double.NaN,
+          Double.NaN, Double.NaN, false, Double.NaN, false, "");
+    }
+    VarianceShare share = evaluation.comparison().get().results().score();
     boolean known = share.hasReportedScore();
-    String digest = ResultInputs.ofComparison(fit.directory()).orElseThrow().weightsDigest();
     return new FoldScore(
         fit.fold(), fit.seed(), fit.directory(), evaluation.loop(), digest, share.trialCount(),
         known ? share.explained().value() : Double.NaN, known ? share.explained().error() : Double.NaN,

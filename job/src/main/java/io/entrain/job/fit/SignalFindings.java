@@ -1,6 +1,7 @@
 package io.entrain.job.fit;
 
 import io.entrain.files.SafeText;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.fit.signals.SignalScore.Difference;
 import io.entrain.result.Document;
@@ -14,20 +15,35 @@ final class SignalFindings {
 
   private SignalFindings() {}
 
+  /** A network that is clearly behind its GLM has not found what the signals say, whatever it gains over the PSTH. */
   static String answer(SignalScore score) {
     Difference gain = score.networkGain();
-    if (gain.sign() > 0) {
+    Difference toGlm = score.networkMinusGlm();
+    boolean signalsAdd = score.glmGain().sign() > 0;
+    if (toGlm.sign() < 0) {
+      String behind = "The network falls behind its GLM by %s bits per spike: it has %s, and the GLM %s. "
+          .formatted(bits(new Difference(-toGlm.value(), toGlm.error())), bits(score.network()), bits(score.glm()));
+      if (gain.sign() > 0) {
+        return behind + "It beats the PSTH by " + bits(gain) + ".";
+      }
+      return behind + (signalsAdd ? "Only the GLM beats the PSTH." : "The signals add nothing: neither of them beats the PSTH.");
+    } else if (gain.sign() > 0) {
       return "With its signals, the network beats the PSTH by " + bits(gain) + " bits per spike.";
     }
-    return score.glmGain().sign() > 0
+    return signalsAdd
         ? "The signals add " + bits(score.glmGain()) + " bits per spike in a GLM, but the network does not beat the PSTH."
         : "The signals add nothing: neither the GLM nor the network beats the PSTH.";
   }
 
-  static void addTo(Document document, SignalScore score) {
+  static void addTo(Document document, SignalScore score, FitMethod method) {
     document.finding(
         "Bits per spike", bits(score.network()), Tone.BOLD,
         "PSTH %s, GLM %s; %d trials".formatted(bits(score.psth()), bits(score.glm()), score.trials()));
+    Difference toGlm = score.networkMinusGlm();
+    document.finding(
+        "Against the GLM", toGlm.sign() < 0 ? "behind" : toGlm.sign() > 0 ? "ahead" : "no clear difference",
+        toGlm.sign() < 0 ? Tone.DOUBT : Tone.PLAIN, Words.withError("%+.4f", toGlm.value(), toGlm.error()) + " bits per spike");
+    method.adviceBelowBaseline().filter(_ -> toGlm.sign() < 0).ifPresent(document::note);
     Double cut = score.withoutRecurrence();
     if (cut == null) {
       document.finding("Recurrence", "none", Tone.PLAIN, "the GLM in spikes; no model of a circuit");
@@ -52,11 +68,11 @@ final class SignalFindings {
             : "Without the synapses among its hidden neurons, whose mean currents are restored, it scores " + bits(cut) + ".");
   }
 
-  private static String bits(double score) {
+  static String bits(double score) {
     return Words.number("%.4f", score);
   }
 
-  private static String bits(Difference difference) {
+  static String bits(Difference difference) {
     return Words.withError("%.4f", difference.value(), difference.error());
   }
 }

@@ -3,7 +3,6 @@ package io.entrain.job.fit;
 import io.entrain.attributes.Indices;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.comparison.RecordingFile;
-import io.entrain.comparison.SessionTrials;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.engine.linalg.RealArray;
@@ -18,26 +17,26 @@ import io.entrain.fit.glm.SignalTrial;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.signals.RateCurve;
 import io.entrain.fit.signals.SignalScore;
+import io.entrain.job.fit.HeldOutLikelihood.HeldOut;
+import io.entrain.job.fit.HeldOutLikelihood.Scores;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SignalLayout;
-import io.entrain.recordings.TrialOverlap;
-import io.entrain.recordings.TrialSignals;
+import io.entrain.result.table.PredictedTrials;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.ChoosableNeurons;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
-import io.entrain.training.experiment.SignalFeatures;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.RecordedUnits;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -53,14 +52,14 @@ final class SignalScoring {
   private static final int MAX_REPETITIONS = 32;
   private static final int FEWER_WITHOUT_RECURRENCE = 4;
 
-  /** This share of a predicted rate is the mean one, so that a single spike cannot cost without limit. */
-  private static final double FLOOR = 0.01;
-
   /** So many trials have their inputs in memory at once. */
   private static final int BATCH = 32;
 
-  /** A held-out trial, and the neurons of its session. */
-  private record HeldOut(SignalTrial trial, int[] neurons) {}
+  /** {@code score}: empty if no trials are held out. */
+  record Result(Optional<SignalScore> score, PredictedTrials trials) {}
+
+  /** The rates of a baseline in each condition, and their scores. */
+  private record Psth(RateTable rates, Scores scores) {}
 
   private final TestedNetwork network;
   private final ExperimentFiles files;
@@ -68,9 +67,8 @@ final class SignalScoring {
   private final RecordedUnits units;
   private final TimeConfig time;
   private final Timing timing;
-  private final List<HeldOut> trials = new ArrayList<>();
-  private final TrialOverlap overlap;
-  private final double[] meanRatesHz;
+  private final HeldOutLikelihood likelihood;
+  private final List<HeldOut> trials;
   private final List<RateCurve> curves;
   private final ProgressListener progress;
 
@@ -86,86 +84,61 @@ final class SignalScoring {
     units = RecordedUnits.of(config);
     time = config.time();
     timing = recording.session().timing();
-    int fold = estimates.training().heldOutFold();
-    TrialSignals signals = estimates.training().signals();
-    List<TrialOverlap> inSessions = new ArrayList<>();
-    for (SessionTrials session : recording.trials(fold)) {
-      List<SignalTrial> own = SignalTrial.of(recording.session(), session.part(), signals, session.inFold(fold), each -> each == fold);
-      own.forEach(trial -> trials.add(new HeldOut(trial, session.part().neurons())));
-      inSessions.add(SignalTrial.overlap(own, timing));
-    }
-    overlap = TrialOverlap.concatenate(inSessions);
-    meanRatesHz = estimates.signals().meanRatesHz();
-    curves = Parallel.map(List.of(TransferFunctions.stored(files)).subList(0, meanRatesHz.length), RateCurve::new);
+    likelihood = new HeldOutLikelihood(recording, estimates);
+    trials = likelihood.trials();
+    curves = Parallel.map(List.of(TransferFunctions.stored(files)).subList(0, units.count()), RateCurve::new);
     ratesPerMs = new double[units.allNeurons() + config.population().feedForward()];
   }
 
-  /** {@code estimates}: those of a training set that has left out a fold. */
-  static SignalScore score(
+  /** Predicts and scores the trials that these estimates have left out. */
+  static Result score(
       TestedNetwork network, ExperimentFiles files, Estimates estimates, RecordingFile recording, ProgressListener progress) {
     return new SignalScoring(network, files, estimates, recording, progress).score(estimates);
   }
 
-  private SignalScore score(Estimates estimates) {
+  private Result score(Estimates estimates) {
     SignalModel model = estimates.signals();
-    double spikes = trials.stream().flatMapToDouble(each -> Arrays.stream(Vectors.defined(counts(each)))).sum();
-    double[] psth = Vectors.divided(bestPsth(estimates), spikes);
-    double[] glm = Vectors.divided(bits(trial -> ratesHz(model, trial, trial.task())), spikes);
-    double[] intact = Vectors.divided(simulate(network, true), spikes);
-    Double cut = units.hiddenCount() == 0 ? null : Vectors.sum(simulate(withoutRecurrence(), false)) / spikes;
-    List<SignalLayout.Signal> signals = model.copies().layout().signals();
-    return new SignalScore(
-        trials.size(), 1000 * timing.binWidthS(), Vectors.sum(psth), Vectors.sum(glm), Vectors.sum(intact), cut, difference(glm, psth),
-        difference(intact, psth), difference(intact, glm), signals.stream().map(SignalLayout.Signal::name).toList(),
-        model.copies().features().stream().filter(each -> each.aheadS() > 0).map(SignalFeatures::signal).distinct()
-            .map(signal -> signals.get(signal).name()).toList());
-  }
-
-  private SignalScore.Difference difference(double[] first, double[] second) {
-    double[] differences = Vectors.difference(first, second);
-    double variance = overlap.varianceOfSum(Vectors.centred(differences)) * differences.length / (differences.length - 1);
-    return new SignalScore.Difference(Vectors.sum(differences), Math.sqrt(variance));
+    Psth psth = bestPsth(estimates);
+    Scores glm = likelihood.newScores();
+    List<float[]> glmHz = Parallel.map(trials.size(), i -> glm.add(i, model.ratesHz(trials.get(i).trial(), trials.get(i).trial().task())));
+    Scores intact = likelihood.newScores();
+    List<PredictedTrials.Trial> predicted = new ArrayList<>();
+    simulate(network, true, (ratesHz, i) -> predicted.add(likelihood.predicted(i, intact.add(i, ratesHz), glmHz.get(i))));
+    PredictedTrials all = new PredictedTrials(
+        likelihood.units(intact, glm, psth.scores), likelihood.scoredHz(psth.rates), predicted, likelihood.signals(), model.filters());
+    if (trials.isEmpty()) {
+      return new Result(Optional.empty(), all);
+    }
+    SignalScore score = new SignalScore(
+        trials.size(), 1000 * timing.binWidthS(), psth.scores.bitsPerSpike(), glm.bitsPerSpike(), intact.bitsPerSpike(),
+        units.hiddenCount() == 0 ? null : scoreWithoutRecurrence(), glm.minus(psth.scores), intact.minus(psth.scores), intact.minus(glm),
+        all.signals().layout().signals().stream().map(SignalLayout.Signal::name).toList(), model.signalsAhead());
+    return new Result(Optional.of(score), all);
   }
 
   /** The denoised PSTH of a fit, the GLM without signals, or their mean. Choosing among them in these trials favours the baseline. */
-  private double[] bestPsth(Estimates estimates) {
+  private Psth bestPsth(Estimates estimates) {
     RateTable table = estimates.rates().table();
+    if (trials.isEmpty()) {
+      return new Psth(table, likelihood.newScores());
+    }
     SignalModel withoutSignals = new SignalModel(estimates.training(), false);
-    SignalTrial any = trials.getFirst().trial;
-    List<double[][]> smoothed = Parallel.map(table.conditions(), task -> ratesHz(withoutSignals, any, task));
+    SignalTrial any = trials.getFirst().trial();
+    List<double[][]> smoothed = Parallel.map(table.conditions(), task -> withoutSignals.ratesHz(any, task));
     return Stream.of(0.0, 0.5, 1.0).map(share -> {
       RateTable mixed =
           table.withValues((task, bin, unit) -> share * smoothed.get(task)[bin][unit] + (1 - share) * table.hz(task, bin, unit));
       List<double[][]> ofTasks = Parallel.map(table.conditions(), task -> mixed.condition(task).toMatrix());
-      return bits(trial -> ofTasks.get(trial.task()));
-    }).max(Comparator.comparingDouble(Vectors::sum)).orElseThrow();
+      Scores scores = likelihood.newScores();
+      Parallel.forEach(trials.size(), i -> scores.add(i, ofTasks.get(trials.get(i).trial().task())));
+      return new Psth(mixed, scores);
+    }).max(Comparator.comparingDouble(psth -> psth.scores.bitsPerSpike())).orElseThrow();
   }
 
-  private double[][] ratesHz(SignalModel model, SignalTrial trial, int task) {
-    return model.ratesHz(trial, task);
-  }
-
-  private double[] counts(HeldOut heldOut) {
-    return heldOut.trial.counts(timing, 0, heldOut.neurons.length, heldOut.neurons.length);
-  }
-
-  /** The bits of each trial. {@code ratesHz}: the prediction, {@code [bin][neuron]}. */
-  private double[] bits(Function<SignalTrial, double[][]> ratesHz) {
-    return Parallel.map(trials, each -> bits(each, ratesHz.apply(each.trial))).stream().mapToDouble(Double::doubleValue).toArray();
-  }
-
-  private double bits(HeldOut heldOut, double[][] ratesHz) {
-    double[] counts = counts(heldOut);
-    double nats = 0;
-    for (int i = 0; i < counts.length; i++) {
-      int neuron = heldOut.neurons[i % heldOut.neurons.length];
-      double meanHz = meanRatesHz[neuron];
-      double rateHz = (1 - FLOOR) * Math.max(0, ratesHz[i / heldOut.neurons.length][neuron]) + FLOOR * meanHz;
-      if (!Double.isNaN(counts[i])) {
-        nats += (counts[i] == 0 ? 0 : counts[i] * StrictMath.log(rateHz / meanHz)) - (rateHz - meanHz) * timing.binWidthS();
-      }
-    }
-    return nats / StrictMath.log(2);
+  private Double scoreWithoutRecurrence() {
+    Scores cut = likelihood.newScores();
+    simulate(withoutRecurrence(), false, (ratesHz, i) -> cut.add(i, ratesHz));
+    return cut.bitsPerSpike();
   }
 
   /** Each hidden neuron gets the mean of the current that it has lost from the tonic input, so that it stays as active. */
@@ -179,19 +152,18 @@ final class SignalScoring {
     return network.without(new SynapseCut(amongHidden, neurons, tonicWeights));
   }
 
-  /** The bits of each trial. */
-  private double[] simulate(TestedNetwork simulated, boolean intact) {
+  /** {@code predictions}: gets the rates in each trial, {@code [bin][unit]}, with its index, in order. */
+  private void simulate(TestedNetwork simulated, boolean intact, ObjIntConsumer<double[][]> predictions) {
     int fewer = intact ? 1 : FEWER_WITHOUT_RECURRENCE;
     double affordable = units.hiddenCount() == 0 ? 0 : NEURON_SECONDS / trials.size() / units.allNeurons() / (time.trainTimeMs() / 1000);
     int repetitions = Math.clamp((long) (Math.min(affordable, MAX_REPETITIONS) / fewer), MIN_REPETITIONS, MAX_REPETITIONS);
-    double[] bits = new double[trials.size()];
     Probes.Sampling sampling = sampling();
     for (int first = 0; first < trials.size(); first += BATCH) {
       progress.advanced("held-out trials", first, trials.size());
       List<HeldOut> batch = trials.subList(first, Math.min(trials.size(), first + BATCH));
       TestedNetwork shown = simulated.withTasks(Parallel.map(batch, each -> {
-        TaskTables means = network.experiment().tasks().get(each.trial.task());
-        return means.signals().orElseThrow().inTrial(means, each.trial.signals().values());
+        TaskTables means = network.experiment().tasks().get(each.trial().task());
+        return means.signals().orElseThrow().inTrial(means, each.trial().signals().values());
       }));
       double[][][] ratesHz = new double[batch.size()][timing.rows()][curves.size()];
       TrialBatch repeated = TrialBatch.of(STREAM + " " + first, false, repetitions, batch.size()).with(Probes.SPIKES.with(sampling));
@@ -204,10 +176,9 @@ final class SignalScoring {
         }
       });
       for (int i = 0; i < batch.size(); i++) {
-        bits[first + i] = bits(batch.get(i), ratesHz[i]);
+        predictions.accept(ratesHz[i], first + i);
       }
     }
-    return bits;
   }
 
   /** The plastic currents of the recorded neurons at several times in each bin. */

@@ -2,30 +2,49 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static picocli.CommandLine.populateCommand;
 
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
+import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.Json;
+import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.glm.SignalFilter;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
+import io.entrain.job.CompareJob;
+import io.entrain.job.EmbedJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
+import io.entrain.request.CompareRequest;
+import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.request.PerturbRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.result.table.PredictedTrials;
+import io.entrain.result.table.PredictedTrialsFile;
 import io.entrain.training.FewTrials;
+import io.entrain.training.LearningCurveFile;
+import io.entrain.training.LoopSummary;
 import io.entrain.training.metrics.TestResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -109,6 +128,116 @@ class SignalFitIT {
     assertThat(score.glmGain().value()).isGreaterThan(0.1);
     assertThat(score.networkGain().value()).isGreaterThan(0.9 * score.glmGain().value());
     assertThat(Json.of(tiled.document().orElseThrow()).toString()).contains("beats the PSTH", "the GLM in spikes");
+  }
+
+  @Test
+  void shouldStoreTheRatesThatGiveItsScores() {
+    PredictedTrials stored = PredictedTrialsFile.read(folder.resolve("tiled"), TRIALS);
+
+    assertThat(stored.trials()).extracting(PredictedTrials.Trial::row)
+        .containsExactlyElementsOf(IntStream.range(0, TRIALS).filter(row -> row % 3 == 0).boxed().toList());
+    assertThat(bitsPerSpike(stored, PredictedTrials.Trial::networkHz)).isCloseTo(score(tiled).network(), within(1e-6));
+    assertThat(bitsPerSpike(stored, PredictedTrials.Trial::glmHz)).isCloseTo(score(tiled).glm(), within(1e-6));
+    assertThat(Vectors.sum(stored.units().networkBits()) / Vectors.sum(stored.units().spikes()))
+        .isCloseTo(score(tiled).network(), within(1e-9));
+  }
+
+  private static double bitsPerSpike(PredictedTrials stored, Function<PredictedTrials.Trial, float[]> model) {
+    double nats = 0;
+    double spikes = 0;
+    for (PredictedTrials.Trial trial : stored.trials()) {
+      float[] ratesHz = model.apply(trial);
+      for (int i = 0; i < ratesHz.length; i++) {
+        double meanHz = stored.units().meanHz()[i % UNITS];
+        nats += trial.counts()[i] * Math.log(ratesHz[i] / meanHz) - (ratesHz[i] - meanHz) * stored.timing().binWidthS();
+      }
+      spikes += trial.spikesMs().length;
+    }
+    return nats / spikes / Math.log(2);
+  }
+
+  @Test
+  void shouldMeasureNoMeansOverTrials() {
+    assertThat(tiled.evaluation().orElseThrow().comparison()).isEmpty();
+    assertThat(Json.of(tiled.document().orElseThrow()).toString()).doesNotContain("R\u00b2", "median", "Fano", "respond sharply");
+    assertThat(LearningCurveFile.read(folder.resolve("tiled"))).isNotEmpty().extracting(LoopSummary::validation).containsOnlyNulls();
+  }
+
+  @Test
+  void shouldRepeatItsResultWithoutSimulating() {
+    List<String> phases = new ArrayList<>();
+    JobListener listener = new JobListener() {
+      @Override
+      public void advanced(String phase, long done, long total) {
+        phases.add(phase);
+      }
+    };
+
+    assertThat(score(fit("tiled", recording, SPEC, 1, listener))).isEqualTo(score(tiled));
+    assertThat(phases).doesNotContain("held-out trials");
+  }
+
+  @Test
+  void shouldKeepOnlyTheFiltersIfNoTrialIsHeldOut() {
+    FitJob.Result result = fit("all", recording, SPEC.withFold(0), 2, JobListener.NONE);
+
+    PredictedTrials stored = PredictedTrialsFile.read(folder.resolve("all"), TRIALS);
+    assertThat(result.document().orElseThrow().answer()).contains("no held-out score");
+    assertThat(stored.trials()).isEmpty();
+    assertThat(stored.filters()).extracting(SignalFilter::channel).containsExactly("left", "right");
+  }
+
+  @Test
+  void shouldRefuseToEmbedSignals() {
+    EmbedRequest request = populateCommand(new EmbedRequest(), folder.resolve("embedded").toString(), recording.toString());
+
+    assertThatThrownBy(() -> EmbedJob.run(request, JobContext.local(1, JobListener.NONE))).hasMessageContaining("has signals");
+    assertThat(folder.resolve("embedded").resolve("entrain.conf")).doesNotExist();
+  }
+
+  /** All that fits with signals say, and what is said of their networks. A refusal counts without the option that it begins with. */
+  @Test
+  void shouldAdviseNoOptionThatSignalsRuleOut() throws IOException {
+    JobContext context = JobContext.local(1, JobListener.NONE);
+    Path network = folder.resolve("tiled");
+    List<Object> said = new ArrayList<>(List.of(tiled.document().orElseThrow()));
+    TestRequest test = TestRequest.of(network, 2);
+    test.spikes = "all";
+    said.add(TestJob.run(test, context).document());
+    said.add(CompareJob.run(CompareRequest.of(network, recording), context).document());
+    for (String neurons : List.of("25%", "excitatory")) {
+      PerturbRequest perturb = populateCommand(new PerturbRequest(), network.toString(), "--silence", neurons, "-n", "2");
+      said.add(resultOrAdvice(() -> PerturbJob.run(perturb, context).document()));
+    }
+    for (Inputs inputs : Inputs.values()) {
+      RecordedNetwork.method(inputs).withSignals().flatMap(FitMethod::adviceBelowBaseline).ifPresent(said::add);
+      for (String options : List.of("--couplings", "--variability", "--excitatory=rate>1")) {
+        said.add(adviceOfFit(inputs, options));
+      }
+    }
+    for (String setting : List.of("K=5", "weight_bound=9ms", "Linh=3")) {
+      said.add(adviceOfFit(Inputs.PULSES, "--set=" + setting));
+    }
+
+    assertThat(said).extracting(each -> Json.of(Map.of("text", each)).toString()).allSatisfy(
+        text -> assertThat(text).doesNotContainPattern("(`|--)(couplings|variability|excitatory|stimulations|shift|strength|mix)\\b")
+            .doesNotContainPattern("(use|with) `inputs` (cues|none)").doesNotContain("or use `inputs` tiled"));
+  }
+
+  private static Object adviceOfFit(Inputs inputs, String option) {
+    FitRequest request = populateCommand(
+        new FitRequest(), folder.resolve("refused").toString(), recording.toString(), "--inputs=" + inputs.text(), "--seed=1", option);
+    Object advice = resultOrAdvice(() -> FitJob.run(request, JobContext.local(1, JobListener.NONE)));
+    assertThat(advice).as(option).isInstanceOf(String.class);
+    return advice;
+  }
+
+  private static Object resultOrAdvice(Supplier<Object> job) {
+    try {
+      return job.get();
+    } catch (ConfigException e) {
+      return String.valueOf(e.getMessage()).replaceFirst("^.*?: ", "");
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -132,7 +133,7 @@ public final class StoredResults {
 
   /** All results that the directory has. */
   public List<StoredResult> all() {
-    Stream<StoredResult> ofNetwork = Stream.of(test(), spikes(), comparison(), fit()).flatMap(Optional::stream);
+    Stream<StoredResult> ofNetwork = Stream.of(test(), spikes(), comparison(), fit(), heldOutTrials()).flatMap(Optional::stream);
     return Stream.of(ofNetwork.toList(), verdicts(), scansAndScreens()).flatMap(List::stream).toList();
   }
 
@@ -206,6 +207,11 @@ public final class StoredResults {
       WeightsId weights = ResultInputs.in(EarlierResults.fitSummary(JsonFields.parse(file, TextFile.read(file)))).weights();
       return result(file, weights, stateOf(weights), fitAgain());
     });
+  }
+
+  /** The single trials in which a fit with signals was scored. */
+  public Optional<StoredResult> heldOutTrials() {
+    return find(ResultFiles.HELD_OUT_TRIALS).map(file -> simulation(file, fitAgain()));
   }
 
   /** The tables with the verdicts of perturbations, in alphabetical order. */

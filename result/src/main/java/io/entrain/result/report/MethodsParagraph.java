@@ -30,10 +30,12 @@ final class MethodsParagraph {
     clauses.add(
         "conditions can be easier to decode from simulated trials than from recorded ones, and the membrane potentials of the model are "
             + "not physiological");
-    clauses.add(
-        "a connectivity check asked whether the weights predict the residuals of held-out single trials better than shuffled weights, "
-            + "better than shared factors without connections, and better than after jittering the predicted spikes");
-    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.check())).toList()));
+    if (fits.getFirst().method().connectsRecordedUnits()) {
+      clauses.add(
+          "a connectivity check asked whether the weights predict the residuals of held-out single trials better than shuffled weights, "
+              + "better than shared factors without connections, and better than after jittering the predicted spikes");
+      clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.check())).toList()));
+    }
     if (!perturbations.isEmpty()) {
       clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));
       clauses.add("their times count from " + origin(networks.getFirst()));

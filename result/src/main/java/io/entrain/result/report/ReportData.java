@@ -19,9 +19,11 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.recordings.RecordedTrials;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Recipe;
@@ -33,6 +35,7 @@ import io.entrain.result.table.FoldTables;
 import io.entrain.training.ShardTimesFile;
 import io.entrain.training.checkpoint.CheckpointStore;
 import io.entrain.training.checkpoint.SavedCheckpoint;
+import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.UnitNames;
 import io.entrain.training.metrics.RecordedUnits;
@@ -121,7 +124,13 @@ public final class ReportData {
     scores.stream().findFirst().flatMap(score -> NeuronAttributes.imaging(score.directory())).ifPresent(text -> json.put("imaging", text));
     List<Path> summaries = scores.stream().map(score -> score.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList();
     Ablation.mean(summaries).ifPresent(mean -> json.set("ablation", Json.of(mean)));
-    SignalScore.mean(summaries).ifPresent(mean -> json.set("signals", Json.of(mean)));
+    Optional<SignalScore> signals = SignalScore.mean(summaries);
+    if (signals.isPresent()) {
+      json.set("signals", Json.of(signals.get()));
+      Path first = scores.getFirst().directory();
+      addSingleTrials(json, first, StoredResults.in(first));
+      return json;
+    }
     addStimulationScores(json, scores.stream().map(FoldScore::directory).toList());
     scores.stream().map(FoldScore::directory)
         .filter(fit -> StoredResults.in(fit).test().filter(test -> test.state() == StoredResult.State.CURRENT).isPresent()).findFirst()
@@ -161,21 +170,11 @@ public final class ReportData {
 
   private void addResults(ObjectNode json, StoredNetwork network, StoredResults results) {
     Path directory = network.path();
-    results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
-    results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
-      json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
-      for (String name : List.of("areas", "sessions", "variability")) {
-        Path file = directory.resolve("comparison-" + name + ".csv");
-        if (Files.exists(file)) {
-          json.set(name, table(AttributeCsv.read(file)));
-        }
-      }
-      if (Files.exists(directory.resolve(StimulationScore.FILE)) && Files.exists(directory.resolve(CHANGES))) {
-        json.set("stimulations", table(AttributeCsv.read(directory.resolve(StimulationScore.FILE))));
-        addStimulationScores(json, List.of(directory));
-        json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
-      }
-    });
+    if (FitMethod.of(network.config()).learnsMeanResponses()) {
+      addMeanResponses(json, directory, results);
+    } else {
+      addSingleTrials(json, directory, results);
+    }
     Optional<StoredResult> fit = results.fit();
     fit.filter(result -> admit(result, json)).ifPresent(_ -> json.set("fit", VerdictsSection.fit(directory)));
     Supplier<UnitNames> units = new Lazy<>(() -> UnitNames.in(directory));
@@ -192,6 +191,32 @@ public final class ReportData {
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
       MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
+  }
+
+  /** Tests and comparisons are left out, because they are about means over trials. */
+  private static void addSingleTrials(ObjectNode json, Path directory, StoredResults results) {
+    ObjectNode section = json.putObject("single_trials").put("fit", name(directory));
+    RecordedTrials.in(directory.resolve(ExperimentFiles.RATES)).ifPresent(own -> section.set("recorded", OverviewSection.recorded(own)));
+    results.heldOutTrials().filter(result -> result.state() != StoredResult.State.STALE)
+        .ifPresent(_ -> section.set("held_out", HeldOutSection.of(directory)));
+  }
+
+  private void addMeanResponses(ObjectNode json, Path directory, StoredResults results) {
+    results.test().filter(result -> admit(result, json)).ifPresent(_ -> json.set("test", test(directory)));
+    results.comparison().filter(result -> admit(result, json)).ifPresent(result -> {
+      json.set("comparison", table(AttributeCsv.read(directory.resolve(result.file()))));
+      for (String name : List.of("areas", "sessions", "variability")) {
+        Path file = directory.resolve("comparison-" + name + ".csv");
+        if (Files.exists(file)) {
+          json.set(name, table(AttributeCsv.read(file)));
+        }
+      }
+      if (Files.exists(directory.resolve(StimulationScore.FILE)) && Files.exists(directory.resolve(CHANGES))) {
+        json.set("stimulations", table(AttributeCsv.read(directory.resolve(StimulationScore.FILE))));
+        addStimulationScores(json, List.of(directory));
+        json.set("changes", table(thinned(AttributeCsv.read(directory.resolve(CHANGES)))));
+      }
+    });
   }
 
   private static void addStimulationScores(ObjectNode json, List<Path> fits) {

@@ -63,7 +63,7 @@ record StudySection(Path directory, List<FoldScore> scores) {
   private static void describe(FoldScore score, ObjectNode fit) {
     fit.set("score", Json.of(score).set("directory", fit.get("name")));
     if (Files.exists(score.directory().resolve(ProvenanceFile.FIT_SUMMARY))) {
-      fit.setAll(VerdictsSection.fit(score.directory()).retain("check", "passed", "single_trials"));
+      fit.setAll(VerdictsSection.fit(score.directory()).retain("check", "passed", "single_trials", "signals"));
     }
     fit.put("couplings", StoredDesign.of(StoredNetwork.in(score.directory())).keepsCouplings());
   }

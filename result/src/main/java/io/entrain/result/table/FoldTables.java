@@ -2,14 +2,17 @@ package io.entrain.result.table;
 
 import io.entrain.comparison.FoldScore;
 import io.entrain.files.Directories;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.result.CsvTable;
 import io.entrain.result.provenance.NetworkReleases;
+import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.FoldEffects;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +30,22 @@ public final class FoldTables {
 
   /** Writes the scores into the directory of a cross-validation, and returns the file. {@code recording}: its checksum. */
   public static Path writeScores(List<FoldScore> scores, String recording, Path directory) {
-    CsvTable table = new CsvTable(
-        "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error", "psth_baseline",
-        "determined", "denoised_baseline", "checked", "release");
-    for (FoldScore each : scores) {
+    List<SignalScore> signals =
+        SignalScore.ofFits(scores.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList());
+    List<String> columns = new ArrayList<>(
+        List.of(
+            "fold", "seed", "directory", WeightsId.LOOP, WeightsId.DIGEST, "recording_sha256", "trials", "explained", "error",
+            "psth_baseline", "determined", "denoised_baseline", "checked", "release"));
+    columns.addAll(signals.isEmpty() ? List.of() : List.of("network_bits", "glm_bits", "psth_bits"));
+    CsvTable table = new CsvTable(columns.toArray(String[]::new));
+    for (int fit = 0; fit < scores.size(); fit++) {
+      FoldScore each = scores.get(fit);
+      List<Double> bits =
+          signals.isEmpty() ? List.of() : List.of(signals.get(fit).network(), signals.get(fit).glm(), signals.get(fit).psth());
       table.add(
           each.fold(), String.valueOf(each.seed()), each.directory().getFileName(), each.checkpointLoop(), each.weightsDigest(), recording,
           each.trials(), each.explained(), each.error(), each.psthBaseline(), each.determined(), each.denoisedBaseline(), each.checked(),
-          each.release());
+          each.release(), bits);
     }
     return table.write(directory.resolve(SCORES));
   }

@@ -80,7 +80,7 @@ const Chart = ({ title, lines, x, y, range, marks = [], height = 240 }) => {
     chart.current = new uPlot({
       width, height,
       scales: { x: { time: false }, y: range ? { range } : {} },
-      axes: [{ ...axis(x), ...(x === "loop" ? { incrs: WHOLE } : {}) }, axis(y)],
+      axes: [{ ...axis(x), ...(["loop", "rank"].includes(x) ? { incrs: WHOLE } : {}) }, axis(y)],
       cursor: { drag: { x: true, y: false } },
       legend: { markers: {
         width: 2, fill: () => "", stroke: (_, index) => index ? color(lines[index - 1].color) : "",
@@ -127,8 +127,8 @@ const ticks = (from, to, count) => {
 
 /**
  * A picture of a trial over time. `paint(pen, width, height)` draws it; `label` describes it to who cannot see it; `y` is the axis on the
- * left, with the lowest number at the top. `marks` are times, like `from` and `to` in ms after the stimulus; `filled`: the picture has no
- * empty background.
+ * left, with `ticks` from the top, or with `labels` at shares of the height. `marks` are times, like `from` and `to` in ms after the
+ * stimulus; `filled`: the picture has no empty background.
  */
 const TimeFigure = ({ title, label, from, to, y, marks = [], filled, paint, drawn, height = 240 }) => {
   const place = useDrawing((element, width) => {
@@ -158,7 +158,8 @@ const TimeFigure = ({ title, label, from, to, y, marks = [], filled, paint, draw
     ticks(from + startMs(), to + startMs(), width < 400 ? 4 : 6).forEach(time =>
       pen.fillText(number(time), at(time - startMs()), top + plotHeight + 15));
     pen.textAlign = "right";
-    y.ticks.forEach(tick => pen.fillText(tick, left - 5, top + (tick - .5) / y.ticks.at(-1) * plotHeight + 4));
+    (y.labels ?? y.ticks.map(tick => [(tick - .5) / y.ticks.at(-1), tick]))
+      .forEach(([share, text]) => pen.fillText(text, left - 5, top + share * plotHeight + 4));
     pen.font = "13px system-ui";
     pen.textAlign = "center";
     pen.fillText(timeLabel(), left + plotWidth / 2, height - 6);

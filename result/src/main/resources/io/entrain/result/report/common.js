@@ -24,14 +24,17 @@ const duration = seconds => seconds < 90 ? counted(Math.round(seconds), "second"
 const size = bytes => bytes < 1e6 ? Math.ceil(bytes / 1e3) + " kB" : bytes < 1e9 ? short(bytes / 1e6) + " MB" : short(bytes / 1e9) + " GB";
 const moment = time => time.slice(0, 19).replace("T", " ");
 
+/** The conditions and events of the recorded trials, if the network has learned any. */
+const recordedTrials = () => (data.test ?? data.single_trials)?.recorded;
+
 /** What the trials of a task have in common, or its number; empty if there is only one task. */
-const taskName = task => data.test?.recorded?.conditions[task] || ((data.test?.tasks ?? data.curve?.correlation ?? []).length > 1
+const taskName = task => recordedTrials()?.conditions[task] || ((data.test?.tasks ?? data.curve?.correlation ?? []).length > 1
   ? `condition ${task + 1}` : "");
 const withTask = (title, task) => taskName(task) ? `${title}, ${taskName(task)}` : title;
 
 /** Times of a trial: from the event that recorded trials are aligned to, or else from the end of the stimulus. */
-const startMs = () => data.test.recorded?.start_ms ?? 0;
-const timeLabel = () => `time ${data.test.recorded ? "from " + data.test.recorded.event : "after the stimulus"} (ms)`;
+const startMs = () => recordedTrials()?.start_ms ?? 0;
+const timeLabel = () => `time ${recordedTrials() ? "from " + recordedTrials().event : "after the stimulus"} (ms)`;
 
 /** Names the dashed lines, with their times. `events`: names, and for each task a time in ms after the stimulus. */
 const dashed = events => {

@@ -28,7 +28,7 @@ const Learning = () => {
       ? curve.correlation.map((series, task) => ({ ...series, label: withTask(label, task), color: TASK_COLORS[task], width: 1.5 }))
       : [{ ...meanOfTasks(curve.correlation), label: `${label}, mean of ${curve.correlation.length} conditions`, color: "second", width: 1.5 }];
     const explained = { ...curve.explained, label: "explained variance with frozen weights", color: "model", points: true };
-    const shown = explained.x.length ? [explained, ...tasks] : tasks;
+    const shown = explained.x.length && !data.single_trials ? [explained, ...tasks] : tasks;
     const other = data.other?.curve;
     const tested = explained.x.length && other?.explained.x.length;
     return other ? [...shown, {

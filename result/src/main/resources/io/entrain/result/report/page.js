@@ -21,6 +21,7 @@ const Page = () => {
   ];
   const activity = test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`];
   const results = [
+    ...singleTrialSections(),
     test?.responses && ["examples", "Examples", html`<${Examples} />`],
     currentFit() && ["verdicts", "Checks", html`<${Verdicts} />`],
     (data.perturbations || data.scans_and_screens) && ["perturbations", "Perturbations", html`<${Perturbations} />`],
@@ -38,7 +39,7 @@ const Page = () => {
   const sections = [
     ...(comparison ? [...results, ["training", "Training targets", html`<${TrainingScore} />`], population, ...training,
       test?.responses && activity]
-      : [...training, ...results, population, test?.responses && activity]),
+      : data.single_trials ? [...results, ...training] : [...training, ...results, population, test?.responses && activity]),
     data.curve && ["time", "Time", html`<${Time} />`],
     data.checkpoints && ["checkpoints", "Checkpoints", html`<${Checkpoints} />`],
     ["parameters", "Parameters", html`<${Parameters} />`],
@@ -51,6 +52,8 @@ const Page = () => {
     <nav aria-label="Sections">${sections.map(([id, title]) => html`<a href=${"#" + id} onClick=${event => go(event, id)}>${title}</a>`)}</nav>
     ${data.in_study && html`<p class="problem">This is one fit of a cross-validation, and the others may disagree.
       The report of the directory above shows all of them.</p>`}
-    <${NotCurrent} /><${Imaging} />${!comparison && html`<${Conclusion} />`}
-    <${comparison ? Score : TrainingScore} />${sections.map(([, , section]) => section)}`;
+    <${NotCurrent} /><${Imaging} />
+    ${data.single_trials ? html`<${SignalScore} answer=${data.fit?.document.answer} score=${data.fit?.signals} /><${MissingTrials} />`
+    : html`${!comparison && html`<${Conclusion} />`}<${comparison ? Score : TrainingScore} />`}
+    ${sections.map(([, , section]) => section)}`;
 };

@@ -21,7 +21,7 @@ const NotCurrent = () => data.not_current && html`<section id="not-current">
 const Imaging = () => data.imaging && html`<p id="imaging"><strong>Calcium imaging:</strong> ${data.imaging}.</p>`;
 
 /** What `fit` has concluded, unless the results are those of another checkpoint. */
-const currentFit = () => data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
+const currentFit = () => data.single_trials || data.fit?.checkpoint_loop === data.test?.loop ? data.fit : null;
 
 /** Where the responses come from. */
 const Ablation = ({ scores }) => scores && html`<p class="caption" id="ablation">${scores.text} Mean rates were restored after the cut.</p>
@@ -41,7 +41,7 @@ const Verdicts = () => {
   const { fit } = data;
   const doubt = fit.warnings.find(warning => warning.kind === "undetermined_weights");
   const score = fit.single_trials;
-  return html`<section id="verdicts"><h2>Checks and notes</h2><${Result} result=${fit.document} />
+  return html`<section id="verdicts"><h2>Checks and notes</h2><${Result} result=${data.single_trials ? notesOf(fit.document) : fit.document} />
     ${doubt || fit.check === "failed" ? html`<p class="problem"><strong>Connectivity check: ${fit.check}.</strong>${" "}
       ${withFlags(doubt?.message ?? "The weights are not two standard errors above the threshold.")} ${score?.rule}</p>`
     : fit.passed && html`<p><strong>Connectivity check: ${fit.check}.</strong> The weights predict single-trial residuals: r = ${fixed(score.network, 3)}
@@ -50,23 +50,10 @@ const Verdicts = () => {
       Shared input from unrecorded neurons can also produce this result. ${score.rule}</p>`}</section>`;
 };
 
-/** The scores of a network that has learned signals. Mean responses say little about it. */
-const SignalScore = ({ score }) => html`<section class="cards" id="score">
-  <${Card} value=${`${fixed(score.network_gain.value, 4)} ± ${fixed(score.network_gain.error, 4)}`}>
-    <b>Network minus PSTH</b>, in bits per spike ± paired s.e. Judge by it.<//>
-  <${Card} value=${fixed(score.network, 4)}><b>Network:</b> bits per spike in ${score.trials} held-out single trials.<//>
-  <${Card} value=${fixed(score.glm, 4)}><b>GLM:</b> the regression whose rates the network has learned.<//>
-  <${Card} value=${fixed(score.psth, 4)}><b>PSTH:</b> the mean response in each condition.<//>
-  ${score.without_recurrence != null && html`<${Card} value=${fixed(score.without_recurrence, 4)}>
-    <b>Without recurrence</b> among the hidden neurons.<//>`}</section>`;
-
 /** The score in the recorded trials, which are the held-out ones if there are any, beside its baseline. */
 const Score = () => {
   const { comparison } = data;
   const fit = currentFit();
-  if (fit?.signals) {
-    return html`<${SignalScore} score=${fit.signals} /><${Conclusion} /><${FitOverview} />`;
-  }
   const groups = comparison.group;
   const known = groups.map((_, row) => row).filter(row => comparison.explained[row] !== "");
   const heldOut = known.find(row => groups[row].startsWith("held out"));

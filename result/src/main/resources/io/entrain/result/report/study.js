@@ -11,9 +11,6 @@ const disagreements = ({ fits }) => [
 ].filter(Boolean);
 
 const StudyScore = ({ complete }) => {
-  if (data.signals) {
-    return html`<${SignalScore} score=${data.signals} />`;
-  }
   const { explained, psth_baseline: baseline, denoised_baseline: denoised, denoised_difference: difference } = data.means;
   const share = ({ mean: value, error }) => value == null ? "–" : withError(100 * value, error == null ? "" : 100 * error);
   const checks = tally(complete.map(fit => fit.check ?? "unknown"));
@@ -72,14 +69,17 @@ const Study = () => {
     : html`<p>This directory has no network yet.</p>`}
     <${NotCurrent} /><${Imaging} />
     ${data.release_warning && html`<p class="problem caption" id="releases">${data.release_warning}</p>`}
-    ${complete.length > 0 && html`<${StudyScore} complete=${complete} /><${Ablation} scores=${data.ablation} /><${StimulationScores} />
+    ${data.signals && html`<${SignalScore} answer=${data.document?.answer} score=${data.signals} /><${MissingTrials} />
+      <${SignalFolds} fits=${data.fits} />${singleTrialSections().map(([, , section]) => section)}`}
+    ${complete.length > 0 && !data.signals && html`<${StudyScore} complete=${complete} /><${Ablation} scores=${data.ablation} /><${StimulationScores} />
       <${FitOverview}>
       <${ScoreBars} kind="fit" rows=${bars} all=${complete.length} baseline=${denoised ? undefined : "PSTH baseline"} /><//>`}
-    ${data.fits.length > 0 && html`<${Folds} fits=${data.fits} />`}
+    ${data.fits.length > 0 && !data.signals && html`<${Folds} fits=${data.fits} />`}
     ${data.effects && html`<${FoldEffects} />`}
-    ${data.areas && html`<${GroupScores} id="areas" kind="area" />`}
-    ${data.sessions && html`<${GroupScores} id="sessions" kind="session" />`}
-    ${data.document && html`<section id="verdicts"><h2>Checks and notes</h2><${Result} result=${data.document} /></section>`}
+    ${data.areas && !data.signals && html`<${GroupScores} id="areas" kind="area" />`}
+    ${data.sessions && !data.signals && html`<${GroupScores} id="sessions" kind="session" />`}
+    ${data.document && html`<section id="verdicts"><h2>Checks and notes</h2>
+      <${Result} result=${data.signals ? notesOf(data.document) : data.document} /></section>`}
     ${data.methods && html`<${Methods} />`}
     ${data.events?.length > 0 && html`<${Events} />`}`;
 };

@@ -76,7 +76,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .tableOfFigure("test-explained", "task,neurons,explained").tableOfFigure("test-neurons", "task,neuron,correlation_trial");
 
   /** What {@code plot} draws besides the figures of a test. */
-  public static final ResultFiles OTHER_FIGURES = NONE.figures("typical-neurons", "learning-curve", "resources");
+  public static final ResultFiles OTHER_FIGURES =
+      NONE.figures("typical-neurons", ResultFiles.HELD_OUT_FIGURE, "learning-curve", "resources");
 
   public static final ResultFiles COMPARISON = NONE
       .file("comparison.csv", table("neuron,model_hz,recorded_hz")).file("comparison-variance.csv", VARIANCES)
@@ -99,9 +100,13 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   public static final ResultFiles MEAN_RATES = NONE.file("comparison-mean-rates.csv", table("checkpoint_loop,task,neurons"));
 
+  /** The file with the held-out trials of a fit with signals, and the figure of one of them. */
+  public static final String HELD_OUT_TRIALS = "held-out-trials.h5";
+  public static final String HELD_OUT_FIGURE = "held-out-trial";
   /** What only the evaluation of a fit writes. */
-  public static final ResultFiles FIT =
-      NONE.file("fit.json", json("checkpoint_loop", "verdict")).figures("typical-neurons");
+  public static final ResultFiles FIT = NONE
+      .file("fit.json", json("checkpoint_loop", "verdict")).file(HELD_OUT_TRIALS, hdf5("units/network_bits"))
+      .figures("typical-neurons", HELD_OUT_FIGURE);
 
   public static final ResultFiles FOLD = NONE.file("fold-score.json", json("format_version", "score"));
 
