@@ -31,12 +31,13 @@ from .screen import Screen
 from .spikes import Spikes
 from .synapses import Synapses
 from .training import Training
+from .trial_prediction import TrialPrediction
 
 __version__ = "0.10.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",
     "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run",
-    "Scan", "Screen", "Spikes", "Synapses", "TestResults", "Training", "by_id", "by_index", "compare", "connect", "convert",
-    "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
+    "Scan", "Screen", "Spikes", "Synapses", "TestResults", "Training", "TrialPrediction", "by_id", "by_index", "compare", "connect",
+    "convert", "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
 ]  # fmt: skip

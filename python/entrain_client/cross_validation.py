@@ -17,6 +17,7 @@ from .recordings import FittedNetwork
 from .scan import Scan, run_scan
 from .signatures import Unpack, takes
 from .tables import Tables
+from .trial_prediction import TrialPrediction
 from .units import Neurons
 
 
@@ -58,7 +59,9 @@ class FoldEffects(_DocumentedTables):
 
 
 class FoldComparison(_DocumentedTables):
-    """The held-out scores of two cross-validations, as fractions. Created by :meth:`CrossValidation.compare`.
+    """The held-out scores of two cross-validations. Created by :meth:`CrossValidation.compare`.
+
+    The scores are fractions of the explainable variance, or with signals, bits per spike.
 
     ``folds``: a table with the ``fold``, the scores ``explained`` and ``other_explained``, and their ``difference``; NaN for a fold that is
     too noisy. The attribute ``difference`` has the ``mean`` of all folds together, and its paired standard ``error``.
@@ -82,6 +85,8 @@ class CrossValidation:
     The attributes ``explained``, ``psth_baseline``, ``psth_difference``,
     ``denoised_baseline`` and ``denoised_difference`` each have the ``mean`` over all folds, weighted by their explainable variance,
     and its standard ``error``.
+    With signals, these shares are NaN. ``scores`` then has the bits per spike ``network_bits``, ``glm_bits`` and ``psth_bits``, and
+    ``signal_score`` is the mean of ``FittedNetwork.signal_score`` over the fits; without signals, it is None.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
     Each of the ``warnings`` has a ``kind`` and a ``message``. ``document``: the :class:`Document` with the answer; None if the
     result was stored without one.
@@ -90,6 +95,10 @@ class CrossValidation:
     def __init__(self, directory: Union[str, "os.PathLike[str]"], result: Record) -> None:
         self.directory = Path(directory)
         self.scores = _table([{**fit, "directory": str(self.directory / Path(fit.directory).name)} for fit in result.fits])
+        self.signal_score: Optional[Record] = result.get("signals")
+        if self.signal_score:
+            own = [alignment.read_json(Path(fit) / "fit.json").get("signals") or {} for fit in self.scores.directory]
+            self.scores.update(_table([{f"{name}_bits": fit.get(name) for name in ("network", "glm", "psth")} for fit in own]))
         self.explained = _estimate(result.explained)
         self.psth_baseline = _estimate(result.psth_baseline)
         self.psth_difference = _estimate(result.psth_difference)
@@ -157,6 +166,10 @@ class CrossValidation:
     def networks(self) -> List[FittedNetwork]:
         """The fitted networks, in the order of ``scores``."""
         return [FittedNetwork.open(Path(directory)) for directory in self.scores.directory]
+
+    def predict_trials(self, session: Union[str, float, None] = None) -> List[TrialPrediction]:
+        """What :meth:`FittedNetwork.predict_trials` gives for each fit, in the order of ``scores``. Each seed predicts every trial once."""
+        return [network.predict_trials(session) for network in self.networks]
 
     @takes(PerturbOptions)
     def perturb(

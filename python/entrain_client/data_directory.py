@@ -31,6 +31,7 @@ from .spikes import Spikes
 from .synapses import Synapses
 from .tables import Tables, read_table
 from .training import Training
+from .trial_signals import sources_of_trials
 from .units import Neurons
 
 PARAMETERS = "entrain.conf"
@@ -231,7 +232,9 @@ class Experiment:
         between their samples; by default, one step. Trials x times x neurons must not exceed 25 million.
 
         ``signals``: ``{name: signal}``, in the forms of :func:`convert`, for one trial whose times count from the alignment event. All
-        trials get them in place of the recorded ones, and nothing is stored.
+        trials get them in place of the recorded ones, and nothing is stored. Other signals are those of the training trials in turn: the
+        column ``signals_of`` of ``trials`` has the row of that trial in ``Recording.trials``, or -1 if all signals were given. The column
+        is missing if the recording is.
 
         :meth:`results` and :func:`compare` otherwise use these trials. A fit keeps those that it has scored, with its score, its report
         and its figures, unless ``restore`` is given.
@@ -258,6 +261,7 @@ class Experiment:
         else:
             spikes = self._stored_spikes(hidden, record, {**given, "ntrials": trials})
         spikes.seed = given["seed"]
+        spikes.trials.update(sources_of_trials(directory, spikes.conditions, signals))
         return spikes
 
     def _stored_spikes(self, hidden: bool, record: Neurons, options: Mapping[str, object]) -> Spikes:

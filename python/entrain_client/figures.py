@@ -150,6 +150,35 @@ def population_raster(
     return figure
 
 
+def held_out_trial(
+    signals: Dict[str, Tuple[Record, np.ndarray]], times_s: np.ndarray, rates_hz: Dict[str, np.ndarray], ids: np.ndarray, title: str,
+    event: str, ax: Any,
+) -> Figure:
+    """Each signal with its values (time, channels), and below them the rates (time, neurons) of each neuron. The first are recorded."""
+    rows = len(signals) + len(ids)
+    figure, axes = _axes(ax, rows, 1, (7, 0.8 + 1.4 * rows))
+    for (name, (signal, values)), axis in zip(signals.items(), axes[:, 0]):
+        channels = list(map(_literal, signal.channels))
+        if signal.events:
+            axis.eventplot([signal.times_s[column != 0] for column in values.T], lineoffsets=range(len(channels)), color="black")
+            axis.set_yticks(range(len(channels)), channels)
+        else:
+            lines = axis.plot(signal.times_s, values)
+            if 1 < len(channels) <= _MAX_NAMED_GROUPS:
+                axis.legend(lines, channels, fontsize="small")
+        axis.set_ylabel(_literal(name))
+    for column, (unit, axis) in enumerate(zip(ids, axes[len(signals):, 0])):
+        (label, recorded_hz), *predicted = rates_hz.items()
+        axis.fill_between(times_s, recorded_hz[:, column], step="mid", color="0.85", linewidth=0, label=label)
+        for (label, table), color in zip(predicted, ("0.4", "tab:orange", "tab:blue")):
+            axis.plot(times_s, table[:, column], color=color, label=label)
+        axis.set_ylabel(_literal(f"unit {unit} (Hz)"))
+    axes[0, 0].set_title(_literal(title), fontsize="medium")
+    axes[-1, 0].set_xlabel(_time_label(event))
+    axes[-1, 0].legend(fontsize="small", ncol=len(rates_hz))
+    return figure
+
+
 def recorded_rates(tasks: np.ndarray, times_s: np.ndarray, names: Sequence[str], ax: Any, event: str = "the event") -> Figure:
     """A heat map for each condition, with the neurons sorted by the time of their peak in the first one."""
     order = np.argsort(tasks[0].argmax(axis=0), kind="stable")
@@ -239,6 +268,23 @@ def folds(scores: Record, effects: Optional[Record], ax: Any, recovery: Optional
     height = 4 if effects is None else max(4, 0.5 * len(set(effects.group)))
     given = plt.subplots(1, panels, figsize=(5.5 * panels, height), layout="constrained")[1] if ax is None else ax
     figure, ((axis, *others),) = _axes(given, 1, panels, (0, 0))
+    (_bits_of_folds if "network_bits" in scores else _shares_of_folds)(axis, scores)
+    axis.set(xlabel="held-out fold", xticks=np.unique(scores.fold))
+    _legend_below(axis)
+    if effects is not None:
+        fold_effects(effects, recovery, others)
+    return figure
+
+
+def _bits_of_folds(axis: Any, scores: Record) -> None:
+    x = _beside_folds(scores)
+    axis.plot(x, scores.psth_bits, "_", color="black", markersize=16, label="PSTH")
+    axis.plot(x, scores.glm_bits, "_", color="C1", markersize=16, label="GLM")
+    axis.plot(x, scores.network_bits, "o", color="C0", label="network")
+    axis.set_ylabel("bits per spike")
+
+
+def _shares_of_folds(axis: Any, scores: Record) -> None:
     x = _beside_folds(scores)
     denoised = np.isfinite(scores.denoised_baseline).any()
     baseline, name = (scores.denoised_baseline, "denoised baseline") if denoised else (scores.psth_baseline, "PSTH baseline")
@@ -249,11 +295,7 @@ def folds(scores: Record, effects: Optional[Record], ax: Any, recovery: Optional
             axis.errorbar(
                 x[chosen], 100 * scores.explained[chosen], 100 * scores.error[chosen], fmt="o", color="C0", markerfacecolor=face,
                 label=f"network ± s.e., connectivity check {result} ({chosen.sum()} of {len(x)})")
-    axis.set(xlabel="held-out fold", ylabel="noise-corrected R² (%)", xticks=np.unique(scores.fold))
-    _legend_below(axis)
-    if effects is not None:
-        fold_effects(effects, recovery, others)
-    return figure
+    axis.set_ylabel("noise-corrected R² (%)")
 
 
 def fold_effects(effects: Record, recovery: Optional[Record], ax: Any) -> Figure:

@@ -10,6 +10,7 @@ from .alignment import Alignment
 from .command import EntrainError
 from .record import Record
 from .results import long_table
+from .trial_prediction import TrialPrediction
 
 
 class Prediction:
@@ -74,3 +75,18 @@ class Prediction:
         axes = directions[:components].T * np.where(directions[:components].sum(axis=1) < 0, -1, 1)
         model, recorded = (np.where(observed.any(axis=2)[..., None], rates @ axes, np.nan) for rates in (model, recorded))
         return model, recorded, spread[:components] ** 2 / (spread**2).sum()
+
+
+class MeansOfTrials(Prediction):
+    """The means of predicted single trials in each condition."""
+
+    def __init__(self, trials: TrialPrediction, alignment: Alignment) -> None:
+        self.task_names = alignment.tasks or sorted(set(trials.conditions))
+        observed = ~np.isnan(trials.counts)
+        chosen = np.array([[own == name for own in trials.conditions] for name in self.task_names], dtype=float)
+        sizes = np.tensordot(chosen, observed, 1)
+        self.model_hz, self.recorded_hz = (
+            np.tensordot(chosen, np.where(observed, rates_hz, 0), 1) / np.where(sizes > 0, sizes, np.nan)
+            for rates_hz in (trials.network_hz, trials.counts / trials.bin_s))
+        self.held_out = True
+        self.times_s, self.unit_ids, self._alignment = trials.times_s, trials.unit_ids, alignment

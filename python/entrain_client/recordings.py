@@ -15,7 +15,7 @@ from .document import Document, document_of
 from .identifiers import by_id
 from .messages import folder_for_arguments
 from .options import CompareOptions, ConvertOptions, FitOptions, InspectOptions
-from .prediction import Prediction
+from .prediction import MeansOfTrials, Prediction
 from .record import Record
 from .recorded_counts import read_counts
 from .recorded_trials import RecordedTrials
@@ -26,9 +26,12 @@ from .signals import Context, options as signal_options
 from .signatures import Unpack, takes
 from .spikes import Spikes
 from .tables import Tables, read_column, read_table
+from .trial_prediction import TrialPrediction
+from .trial_signals import read_signals
 
 _COMPARED_RATES = "comparison-rates.h5"
 _COMPARISON = "comparison-variance.csv"
+_HELD_OUT_TRIALS = "held-out-trials.h5"
 _VARIABILITY = "comparison-variability.csv"
 _STIMULATIONS = "comparison-stimulations.csv"
 
@@ -104,12 +107,32 @@ class Recording:
 
     def used_trials(self, session: Union[str, float, None] = None) -> Record:
         """The rows of ``trials`` in the order of :meth:`counts`, which is by session and condition. ``session``: as there."""
+        rows = self._used_rows(session)
+        return Record((name, column[rows]) for name, column in self.trials.items())
+
+    def _used_rows(self, session: Union[str, float, None]) -> np.ndarray:
         tasks = np.nan_to_num(self.trials.task)
         rows = np.argsort(tasks, kind="stable")[np.count_nonzero(tasks == 0):]
         if names := self._chosen(session):
             of_rows = self.trials.session[rows]
             rows = np.concatenate([rows[of_rows == of_rows.dtype.type(name)] for name in names])
-        return Record((name, column[rows]) for name, column in self.trials.items())
+        return rows
+
+    def signals(self, session: Union[str, float, None] = None, *, margins: bool = False) -> Record:
+        """The signals of the trials by their names, as a fit gets them. The trials and ``session`` are as for :meth:`counts`.
+
+        Each signal has its ``data`` (trials, time, channels) in steps of 5 ms, which begin at ``times_s``. A time series has its mean in
+        each step. A list of ``events`` has their number, or the sum of their sizes. The names of the channels are in ``channels``, and the
+        row of each trial in the table ``trials`` is in ``trial``, from 0.
+
+        ``margins``: whether the 0.3 s before and after the window are included.
+
+        >>> recording.signals()["clicks"].data.sum(axis=1)
+        """
+        with self._open() as source:
+            if "signals" not in source:
+                raise EntrainError(f"{self.file}: has no signals; convert it with signals=")
+            return read_signals(source, self._used_rows(session), margins)
 
     @property
     def conditions(self) -> List[str]:
@@ -236,7 +259,7 @@ class FittedNetwork(Experiment):
 
     @property
     def comparison(self) -> Optional[Comparison]:
-        """How well it explains the recording. None if it was not compared, or if the compared weights were replaced since."""
+        """How well it explains the mean responses. None if it was not compared, as with signals, or if its weights were replaced since."""
         with self._reading():
             version = stored.version(self.directory)
             current = (self.directory / _COMPARISON).exists() and self._state(_COMPARISON) != "stale"
@@ -320,15 +343,45 @@ class FittedNetwork(Experiment):
             result.update(summary)
         return cls(directory, Recording(files[0]), [warning.message for warning in result.warnings], result)
 
+    def _has_signals(self) -> bool:
+        return (self._ready() / "signals.h5").exists()
+
     def __repr__(self) -> str:
+        if self._has_signals():
+            answer = stored.state(self.directory, "fit.json").message or self._fit.get("document", {}).get("answer", "not scored")
+            return f"{super().__repr__()}: {answer}"
         score = stored.state(self._ready(), _COMPARISON).message or self.comparison
         return f"{super().__repr__()}: {score or 'not compared, because the recording has mean rates only'}"
 
+    def predict_trials(self, session: Union[str, float, None] = None) -> TrialPrediction:
+        """The rates of the network and of its GLM in all held-out trials, as a fit with signals has scored them. Nothing is simulated.
+
+        ``session``: the name of a pooled session, for only its trials and neurons.
+        """
+        if not self._has_signals():
+            raise EntrainError(f"{self.directory}: has learned no signals, so all trials of a condition are alike; use predict()")
+        with self._reading():
+            if not (self.directory / _HELD_OUT_TRIALS).exists():
+                raise EntrainError(
+                    f"{self.directory}: was stored without the predictions of its trials; fit({str(self.directory)!r}) adds them, and "
+                    "keeps the network")
+            stored.check(self.directory, _HELD_OUT_TRIALS)
+            return TrialPrediction(self.directory / _HELD_OUT_TRIALS, alignment.of(self.directory), session)
+
+    def _has_trials(self) -> bool:
+        """Whether it was scored in single trials, and has kept them."""
+        return bool(self.held_out_fold) and (self._ready() / _HELD_OUT_TRIALS).exists()
+
     def predict(self) -> Prediction:
-        """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them."""
+        """The PSTHs of all neurons in the network and in the held-out trials, as ``fit`` or the last :func:`compare` has scored them.
+
+        With signals, they are the means of :meth:`predict_trials`, which are not smoothed.
+        """
         with self._reading():
             folder = stored.last_comparison(self.directory)
             if folder == self.directory:
+                if self._has_trials():
+                    return MeansOfTrials(self.predict_trials(), alignment.of(self.directory))
                 return self._own_prediction()
             return Prediction(folder / _COMPARED_RATES, alignment.of(self.directory), self._stored_test().learn_every_ms)
 
@@ -340,8 +393,14 @@ class FittedNetwork(Experiment):
     def plot(self, task: int = 0, ax: Any = None) -> Any:
         """Draws currents, and rates beside those of the held-out trials, of four neurons from the best to the worst fitted one.
 
-        ``ax``: two rows of four axes to draw on. Needs Matplotlib; returns its figure.
+        ``ax``: two rows of four axes to draw on. With signals, it draws the first held-out trial of the condition ``task`` instead, as
+        :meth:`TrialPrediction.plot` does. Needs Matplotlib; returns its figure.
         """
+        if self._has_trials():
+            held, condition = self.predict_trials(), self.recording.tasks[task]
+            if condition not in held.conditions:
+                raise EntrainError(f"task = {task}: has no held-out trial")
+            return held.plot(held.conditions.index(condition), ax=ax)
         with self._reading():
             results = self._stored_test()
             compared = stored.state(self.directory, _COMPARISON)

@@ -42,7 +42,7 @@ def check(directory: Path, file: str) -> None:
 def version(directory: Path) -> Tuple[Tuple[int, int], ...]:
     """Differs whenever a file was written. Entrain replaces files, or appends to the learning curve."""
     names = ("ckpt*.json", "provenance.json", "entrain.conf", "learning-curve.csv", "test.h5", "spikes.h5", "comparison*", "fit.json")
-    return _stamps(directory, *names, "cross-validation.csv", "fold*/ckpt*.json")
+    return _stamps(directory, *names, "held-out-trials.h5", "cross-validation.csv", "fold*/ckpt*.json")
 
 
 def test_version(directory: Path) -> Tuple[Tuple[int, int], ...]:

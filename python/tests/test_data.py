@@ -94,6 +94,7 @@ CALLS: Dict[str, Callable[..., object]] = {
     "Experiment.scan": scan,
     "CrossValidation.perturb": lambda **given: entrain.CrossValidation.perturb(study(), **given),
     "TestResults.plot": lambda **given: entrain.TestResults.plot(results(), **given),
+    "TrialPrediction.plot": lambda **given: entrain.TrialPrediction.plot(results(), **given),
     "PerturbationResults.plot": lambda **given: entrain.PerturbationResults.plot(results(), **given),
     **{f"Cluster.submit_{name}": lambda name=name, **given: getattr(cluster(), f"submit_{name}")("network", **given) for name in (
         "init", "test", "perturb", "sweep")},
@@ -306,7 +307,7 @@ class OneWayInTest(unittest.TestCase):
     # These modules make arrays of the results of the command, and pass their arguments on to the others.
     OF_RESULTS = {
         "alignment", "cross_validation", "figures", "intracellular", "prediction", "progress", "pynapple_objects", "record",
-        "recorded_trials", "results", "scan", "scan_figure", "screen", "spikes", "synapses", "tables"}
+        "recorded_trials", "results", "scan", "scan_figure", "screen", "spikes", "synapses", "tables", "trial_prediction", "trial_signals"}
 
     def test_should_convert_arguments_only_in_the_module_data(self) -> None:
         files = [file for file in Path(entrain.__file__).parent.glob("*.py") if file.stem not in ("data", *self.OF_RESULTS)]

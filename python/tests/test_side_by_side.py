@@ -40,6 +40,10 @@ def fitted() -> entrain.FittedNetwork:
     return entrain.FittedNetwork.open("fitted")
 
 
+def with_signals() -> entrain.FittedNetwork:
+    return entrain.FittedNetwork.open("moving/fold1-seed1")
+
+
 def study() -> entrain.CrossValidation:
     return entrain.CrossValidation.open("study")
 
@@ -114,6 +118,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
         "comparison", "document", "verdict", "checkpoint_loop", "connectivity_check", "ablation", "signal_score")},
     "FittedNetwork.open": beside(fitted),
     "FittedNetwork.predict": beside(lambda: fitted().predict()),
+    "FittedNetwork.predict_trials": lambda side: with_signals().simulate(2, seed=1) if side else with_signals().predict_trials(),
     "FittedNetwork.plot": beside(lambda: fitted().plot()),
     "EmbeddedNetwork.plot": beside(lambda: embedded().plot()),
     "CrossValidation.perturb": lambda side: study().perturb(2 + side, silence=[0]),
@@ -122,6 +127,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "CrossValidation.report": lambda side: study().perturb(2, silence=[0]) if side else study().report(),
     "CrossValidation.open": beside(study),
     "CrossValidation.networks": beside(lambda: study().networks),
+    "CrossValidation.predict_trials": beside(lambda: entrain.CrossValidation.open("moving").predict_trials()),
     "CrossValidation.to_pandas": beside(lambda: study().to_pandas().to_dict()),
     "CrossValidation.plot": beside(lambda: study().plot()),
     "Screen.open": lambda side: fitted().screen(2, silence=[4, 5]) if side else entrain.Screen.open("fitted", "silence-3"),
@@ -213,6 +219,9 @@ class EveryCallTest(InFolder):
         entrain.fit("fitted", convert("session.h5"), **FIT).scan(2, silence=[[2], [3]])
         fitted().screen(2, silence=[2])
         shutil.copytree(entrain.cross_validate("study", "session.h5", **FIT).directory, "copy-of-study")
+        random = np.random.default_rng(1)
+        counts, signals = random.poisson(0.5, (16, 10, 2)), {"hand": random.normal(size=(16, 10, 1))}
+        entrain.cross_validate("moving", entrain.convert(counts, "moving.h5", source_bin=0.02, folds=2, signals=signals))
         embedded()
         Path("original").mkdir()
         Path("original/param.jl").write_text("Ncells = 32\nseed = 1\n")
