@@ -83,7 +83,7 @@ final class FeatureChoice {
   }
 
   private void addHistory(int signal, List<Integer> column) {
-    double[] timesS = SignalModel.centresS(layout.timing());
+    double[] timesS = Vectors.of(layout.timing().rows(), bin -> (bin + 0.5) * layout.timing().binWidthS());
     for (int intervals : new int[] {COARSE, FINE_HISTORY}) {
       SignalFeatures history = new SignalFeatures(Kind.HISTORY, signal, column, List.of(), intervals, 0, 1, 1);
       addWithConditions(scaledToEvents(history, layout, trials, timesS));

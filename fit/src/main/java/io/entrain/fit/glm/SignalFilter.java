@@ -2,6 +2,7 @@ package io.entrain.fit.glm;
 
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SignalLayout;
+import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public record SignalFilter(String signal, String channel, boolean events, double
   static List<SignalFilter> all(SignalCode code, List<SignalTrial> trials, UnaryOperator<double[][]> drives) {
     SignalLayout layout = code.layout();
     List<SignalTrial> some = Arrays.stream(Vectors.evenlySpaced(trials.size(), MAX_TRIALS)).mapToObj(trials::get).toList();
-    float[] rest = new float[layout.steps() * layout.width()];
+    TrialSignals.Trial rest = new TrialSignals.Trial(new float[layout.steps() * layout.width()]);
     List<List<Pulse>> pulses = new ArrayList<>();
     for (int signal = 0; signal < layout.signals().size(); signal++) {
       for (int column = layout.firstColumn(signal); column < layout.firstColumn(signal + 1); column++) {
@@ -45,8 +46,8 @@ public record SignalFilter(String signal, String channel, boolean events, double
     for (SignalLayout.Signal signal : layout.signals()) {
       for (String channel : signal.channels()) {
         double[][] byLag = drives.apply(response(code, rest, filters.size(), pulses.get(filters.size()), lagsMs.length));
-        double[][] weights =
-            IntStream.range(0, byLag[0].length).mapToObj(unit -> Vectors.of(byLag.length, lag -> byLag[lag][unit])).toArray(double[][]::new);
+        double[][] weights = IntStream.range(0, byLag[0].length).mapToObj(unit -> Vectors.of(byLag.length, lag -> byLag[lag][unit]))
+            .toArray(double[][]::new);
         filters.add(new SignalFilter(signal.name(), channel, signal.events(), lagsMs, weights));
       }
     }
@@ -54,27 +55,27 @@ public record SignalFilter(String signal, String channel, boolean events, double
   }
 
   /** The pulses whose sum is a regression on the standardised values of a time series. Its mean is written into {@code rest}. */
-  private static List<Pulse> levels(List<SignalTrial> trials, SignalLayout layout, int column, float[] rest) {
+  private static List<Pulse> levels(List<SignalTrial> trials, SignalLayout layout, int column, TrialSignals.Trial rest) {
     double[] values = trials.stream().flatMapToDouble(trial -> Arrays.stream(trial.course(layout, column))).sorted().toArray();
     double[] levels = Vectors.of(
         LEVELS, level -> Vectors.mean(Arrays.copyOfRange(values, level * values.length / LEVELS, (level + 1) * values.length / LEVELS)));
     double mean = Vectors.mean(levels);
-    IntStream.range(0, layout.steps()).forEach(step -> rest[step * layout.width() + column] = (float) mean);
+    IntStream.range(0, layout.steps()).forEach(step -> rest.values()[step * layout.width() + column] = (float) mean);
     double scatter = Vectors.scatter(levels);
     double scale = scatter > 0 ? Math.sqrt(Vectors.variance(values)) / scatter : 0;
     return Arrays.stream(levels).mapToObj(level -> new Pulse(level, (level - mean) * scale)).toList();
   }
 
   /** The change of the features at each lag. The pulses lie in the first step of the window, so that the margins hold all lags. */
-  private static double[][] response(SignalCode code, float[] rest, int column, List<Pulse> pulses, int lags) {
+  private static double[][] response(SignalCode code, TrialSignals.Trial rest, int column, List<Pulse> pulses, int lags) {
     double[] timesS = Vectors.of(lags, SignalLayout::timeS);
     int conditions = code.features().stream().filter(each -> each.columns().contains(column)).mapToInt(SignalFeatures::conditions).max()
         .orElse(1);
     double[][] response = new double[lags][code.size()];
     for (int condition = 0; condition < conditions; condition++) {
-      double[][] atRest = code.encode(rest, condition, timesS);
+      double[][] atRest = code.encode(rest.values(), condition, timesS);
       for (Pulse pulse : pulses) {
-        float[] trial = rest.clone();
+        float[] trial = rest.values().clone();
         trial[SignalLayout.MARGIN * code.layout().width() + column] = (float) pulse.value;
         double[][] rows = code.encode(trial, condition, timesS);
         for (int lag = 0; lag < lags; lag++) {

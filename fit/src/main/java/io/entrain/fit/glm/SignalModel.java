@@ -7,7 +7,6 @@ import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recordings.ConvertedRecording.Session;
-import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.SignalCode;
@@ -72,11 +71,6 @@ public final class SignalModel {
         .select(each -> withSignals || each.kind() == Kind.TIME);
     Glm glm = new Glm(code, ofSessions, recorded.stream().map(session -> session.part().neurons()).toList());
     return withSignals ? FilterChoice.addFilters(glm) : glm;
-  }
-
-  /** The centres of the bins, s after the beginning of the window. */
-  public static double[] centresS(Timing timing) {
-    return Vectors.of(timing.rows(), bin -> (bin + 0.5) * timing.binWidthS());
   }
 
   /** The training trials, session by session. */
