@@ -47,6 +47,11 @@ public record SettingsCheck(GivenSettings settings, FitMethod method, @Nullable 
     }
   }
 
+  /** Whether the settings leave a fit free to learn in the rows of these rates. They may set another length, or a longer time step. */
+  public boolean permits(EstimatedRates rates) {
+    return problems(Extreme.of(rates.undisturbed(), true), List.of(rates)).isEmpty();
+  }
+
   /** The rates in all lengths of rows that a fit may choose, the longest first. */
   private static List<EstimatedRates> resolutions(EstimatedRates rates) {
     return Stream.iterate(Optional.of(rates), Optional::isPresent, last -> last.flatMap(each -> each.withRowsOf(each.rowMs() / 2)))

@@ -211,6 +211,11 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals {
     return false;
   }
 
+  /** Whether the inputs are made narrower if the trial averages have brief peaks. */
+  default boolean buildsBriefPeaks() {
+    return false;
+  }
+
   /** Whether the network gets only a pulse at each event, so that it has to keep the time and the condition by itself. */
   default boolean generatesActivity() {
     return false;

@@ -159,6 +159,11 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   }
 
   @Override
+  public boolean buildsBriefPeaks() {
+    return true;
+  }
+
+  @Override
   public boolean hasTrialCurrents(@Nullable Boolean requested) {
     return !Boolean.FALSE.equals(requested);
   }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 public final class EventInputs {
   private static final String WINDOW_START = "window_start";
 
-  /** Limits of the width of tiled responses. */
+  /** Limits of the width of tiled responses, unless the rates have brief peaks. */
   private static final double SHORTEST_MS = 10;
 
   private static final double LONGEST_MS = 150;
@@ -41,6 +41,11 @@ public final class EventInputs {
   private static final double FIRST_WIDTH = 0.25;
 
   private static final double LEAST_WIDTH_MS = 5;
+
+  private static final String PEAK_RATE = "400 Hz";
+
+  /** At the usual rate, a narrow response would have two or three spikes, whose times would make the current noisy. */
+  private static final String NARROW_PEAK_RATE = "\"min(1000 Hz, 1/dt)\"";
 
   /** The neurons of a sequence for each width of their responses. With fewer, their sum would ripple. */
   private static final double DENSITY = 0.8;
@@ -95,7 +100,7 @@ public final class EventInputs {
     this.decayMs = decayMs;
     rates = request.rates().undisturbed();
     events = events(rates, isLate);
-    widths = affordable(new ResponseSharpness(rates).widthMs(SHORTEST_MS, LONGEST_MS));
+    widths = affordable(new ResponseSharpness(rates).widthMs(rates.peakWidthMs().orElse(SHORTEST_MS), LONGEST_MS));
   }
 
   /** Adds tiled inputs to a parameter file. {@code decayMs}: the time constant of the plastic current. */
@@ -125,7 +130,8 @@ public final class EventInputs {
 
   /** Widths up to this one, or wider ones if that would take too many neurons. */
   private ResponseWidths affordable(double widestMs) {
-    ResponseWidths wanted = new ResponseWidths(Math.max(LEAST_WIDTH_MS, Math.rint(FIRST_WIDTH * widestMs)), Math.rint(widestMs));
+    double narrowestMs = Math.max(rates.peakWidthMs().orElse(LEAST_WIDTH_MS), Math.rint(FIRST_WIDTH * widestMs));
+    ResponseWidths wanted = new ResponseWidths(narrowestMs, Math.max(narrowestMs, Math.rint(widestMs)));
     double durationMs = rates.rows() * rates.rowMs();
     int limit = rates.tasks() * durationMs > LONG_MS ? MAX_LONG_TILES : MAX_TILES;
     return tiles(wanted) <= limit || widestMs > durationMs ? wanted : affordable(WIDENING * widestMs);
@@ -169,6 +175,7 @@ public final class EventInputs {
     values.put("responses", kind.responses);
     values.put("narrowest", ParameterTexts.ms(widths.narrowestMs()));
     values.put("widest", ParameterTexts.ms(widths.widestMs()));
+    values.put("peak", rates.peakWidthMs().isPresent() ? NARROW_PEAK_RATE : PEAK_RATE);
     values.put("base", kind.baseRate);
     values.put("penalty", "1");
     ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values, kind), Path.of("")).experiment();

@@ -65,8 +65,11 @@ final class DenoisedRates {
     return new ResponseEstimate(trials, rows, rowMs).rates(0).toMatrix();
   }
 
-  ResponseEstimate responses() {
-    return new ResponseEstimate(denoised().ratesHz(), rows, rowMs);
+  /** The denoised rates, with each row divided into this number of equal ones. */
+  ResponseEstimate responses(int parts) {
+    double[][] ratesHz = denoised().ratesHz();
+    double[][] divided = IntStream.range(0, ratesHz.length * parts).mapToObj(row -> ratesHz[row / parts]).toArray(double[][]::new);
+    return new ResponseEstimate(divided, rows * parts, rowMs / parts);
   }
 
   /** Which estimates the cross-validation has chosen. */

@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,12 @@ public final class EstimatedRates implements RatesToLearn {
   /** Neurons follow a change of their current about this much later. Their noise keeps some of them near the threshold. */
   private static final double RESPONSE_DELAY_MS = 2.5;
 
+  /** The same for brief peaks: the lag of a noisy neuron shrinks as its input gets faster. */
+  private static final double BRIEF_RESPONSE_DELAY_MS = 1.25;
+
+  /** Longer rows cannot show peaks that the usual inputs would flatten. */
+  private static final double MAX_PEAK_ROW_MS = 10;
+
   /** The time step of generated networks, of which a row must be a multiple. */
   private static final double STEP_MS = 0.1;
 
@@ -58,12 +66,23 @@ public final class EstimatedRates implements RatesToLearn {
   private @Nullable RateTable table;
 
   private final SessionEvents events;
+  private final Detail detail;
 
   /** Whether the tasks differ before a time, ms, as far as it was asked: this takes long in large recordings. */
   private final Map<Double, Boolean> differences = new ConcurrentHashMap<>();
 
-  private EstimatedRates(
-      TrainingSet training, Session session, SessionEvents events, List<PseudoPopulation> populations) {
+  /**
+   * What the rates have beyond their estimate.
+   *
+   * @param rowsPerEstimate the number of consecutive rows that share one estimated rate
+   * @param peakWidthMs as {@link RatesToLearn#peakWidthMs}
+   */
+  private record Detail(int rowsPerEstimate, OptionalDouble peakWidthMs) {
+    static final Detail NONE = new Detail(1, OptionalDouble.empty());
+  }
+
+  private EstimatedRates(TrainingSet training, Session session, SessionEvents events, List<PseudoPopulation> populations, Detail detail) {
+    this.detail = detail;
     this.training = training;
     this.session = session;
     this.events = events;
@@ -73,14 +92,26 @@ public final class EstimatedRates implements RatesToLearn {
   /** Computes the estimate now, and returns which methods cross-validation has chosen; empty if the rates are those of the file. */
   public Optional<String> denoise(ProgressListener progress) {
     synchronized (populations) { // fits with other seeds wait for the result
-      List<PseudoPopulation> missing = populations.stream().filter(each -> !each.denoised(session).isComputed()).toList();
-      List<Denoiser.Result> results = training.estimate(
-          missing.stream().<SessionEstimator<Denoiser.Result>>map(each -> new SessionDenoiser(each.sessions(), rows(), rowMs())).toList(),
-          "estimating the recorded rates", progress);
-      IntStream.range(0, missing.size()).forEach(i -> missing.get(i).denoised(session).set(results.get(i)));
+      List<PseudoPopulation> missing = populations.stream().filter(each -> !denoised(each).isComputed()).toList();
+      List<SessionEstimator<Denoiser.Result>> denoisers = missing.stream()
+          .<SessionEstimator<Denoiser.Result>>map(each -> new SessionDenoiser(each.sessions(), estimatedRows(), estimatedRowMs())).toList();
+      List<Denoiser.Result> results = training.estimate(denoisers, "estimating the recorded rates", progress);
+      IntStream.range(0, missing.size()).forEach(i -> denoised(missing.get(i)).set(results.get(i)));
     }
-    List<String> methods = populations.stream().map(each -> each.denoised(session).method()).toList();
+    List<String> methods = populations.stream().map(each -> denoised(each).method()).toList();
     return methods.stream().findFirst().map(first -> methods.size() == 1 ? first : "an estimate for each session, such as " + first);
+  }
+
+  private DenoisedRates denoised(PseudoPopulation population) {
+    return population.denoised(session.undisturbedTasks(), estimatedRows(), estimatedRowMs());
+  }
+
+  private int estimatedRows() {
+    return rows() / detail.rowsPerEstimate;
+  }
+
+  private double estimatedRowMs() {
+    return rowMs() * detail.rowsPerEstimate;
   }
 
   /** Names the conditions whose rates are unreliable, because they have too few training trials; empty if none or all have. */
@@ -111,7 +142,7 @@ public final class EstimatedRates implements RatesToLearn {
 
   /** The denoised baseline of a session; empty if the rates are those of the file. */
   public Optional<SessionBaseline> baseline(SessionPart part) {
-    return populations.stream().flatMap(each -> each.columnsOf(part).stream().map(each.denoised(session)::baseline)).findFirst();
+    return populations.stream().flatMap(each -> each.columnsOf(part).stream().map(denoised(each)::baseline)).findFirst();
   }
 
   private Optional<RateTable> ratesHz(Function<DenoisedRates, ResponseEstimate> estimate, double afterMs) {
@@ -121,7 +152,7 @@ public final class EstimatedRates implements RatesToLearn {
     List<RateTable> own = SessionPart.map(
         populations,
         each -> StimulatedRates
-            .appendTo(estimate.apply(each.denoised(session)), () -> each.trials(tasks()), each.part().alone(session), afterMs));
+            .appendTo(estimate.apply(denoised(each)), () -> each.trials(tasks()), each.part().alone(session), afterMs));
     RateTable all = RateTable.zeros(tasks(), rows(), neurons());
     for (int i = 0; i < populations.size(); i++) {
       SessionPart part = populations.get(i).part();
@@ -141,7 +172,7 @@ public final class EstimatedRates implements RatesToLearn {
         : new EstimatedRates(
             training,
             new Session(session.neurons(), session.trials(), session.tasks().subList(0, tasks), session.timing(), session.provenance()),
-            events.ofTasks(tasks), populations);
+            events.ofTasks(tasks), populations, detail);
   }
 
   /**
@@ -149,7 +180,7 @@ public final class EstimatedRates implements RatesToLearn {
    * or are as short as the simulation can use.
    */
   public EstimatedRates resolved() {
-    return withRowsOf(rowMs() / 2).filter(_ -> needsShorterRows()).map(EstimatedRates::resolved).orElse(this);
+    return withEstimateIn(rowMs() / 2).filter(_ -> needsShorterRows()).map(EstimatedRates::resolved).orElse(this);
   }
 
   private boolean needsShorterRows() {
@@ -159,29 +190,64 @@ public final class EstimatedRates implements RatesToLearn {
   }
 
   /**
-   * The same with rows of another length.
+   * The same, marked as having {@link BriefPeaks}; empty if the training trials show none. Rows are halved where this is possible and
+   * {@code permitted}, because a current that is learned only once in each bin would peak at its edge.
+   */
+  public Optional<EstimatedRates> withBriefPeaks(Predicate<EstimatedRates> permitted) {
+    if (rowMs() > MAX_PEAK_ROW_MS + 1e-6) {
+      return Optional.empty();
+    }
+    int rowsPerBin = (int) Math.max(1, Math.round(SHORTEST_ROW_MS / rowMs()));
+    double binMs = rowsPerBin * rowMs();
+    int controls = session.undisturbedTasks();
+    if (!BriefPeaks.exist(SessionPart.map(populations, each -> BriefPeaks.of(each.trials(controls), rows() / rowsPerBin, binMs)))) {
+      return Optional.empty();
+    }
+    EstimatedRates fine = withHalvedRows().filter(halved -> rowsPerBin == 1 && permitted.test(halved)).orElse(this);
+    Detail marked = new Detail(fine.detail.rowsPerEstimate, OptionalDouble.of(Math.max(binMs, SHORTEST_ROW_MS) / 2));
+    return Optional.of(new EstimatedRates(training, fine.session, events, populations, marked));
+  }
+
+  @Override
+  public OptionalDouble peakWidthMs() {
+    return detail.peakWidthMs;
+  }
+
+  /** The same with rows of another length; empty unless the rates can be estimated in such rows, or in rows of twice this length. */
+  public Optional<EstimatedRates> withRowsOf(double lengthMs) {
+    return withEstimateIn(lengthMs).or(() -> withEstimateIn(2 * lengthMs).flatMap(EstimatedRates::withHalvedRows));
+  }
+
+  /** The same estimate with each row twice. The rates of a stimulation would be estimated in these rows, so there must be none. */
+  private Optional<EstimatedRates> withHalvedRows() {
+    boolean possible = !populations.isEmpty() && detail.rowsPerEstimate == 1 && session.stimulations().isEmpty()
+        && isWhole(rowMs() / 2 / STEP_MS) && 2 * rows() <= ResponseEstimate.MOST_FREQUENCIES;
+    return possible
+        ? Optional.of(inRows(rowMs() / 2, 2 * rows(), session.provenance(), new Detail(2, detail.peakWidthMs)))
+        : Optional.empty();
+  }
+
+  /**
+   * The same with an estimate in rows of another length.
    *
    * @return empty if this is not possible: the rows of the recording are not a whole multiple of these, or these are shorter than
    *     {@value #SHORTEST_ROW_MS} ms, or no multiple of {@value #STEP_MS} ms and of the bins of binned activity
    */
-  public Optional<EstimatedRates> withRowsOf(double lengthMs) {
-    Timing timing = session.timing();
+  private Optional<EstimatedRates> withEstimateIn(double lengthMs) {
     double parts = rowMs() / lengthMs;
     if (Math.abs(parts - 1) < 1e-6) {
       return Optional.of(this);
     }
-    boolean possible = !populations.isEmpty() && lengthMs >= SHORTEST_ROW_MS && isWhole(parts)
+    boolean possible = !populations.isEmpty() && detail.rowsPerEstimate == 1 && lengthMs >= SHORTEST_ROW_MS && parts > 1 && isWhole(parts)
         && populations.stream().allMatch(each -> each.binMs() == 0 || isWhole(lengthMs / each.binMs()))
-        && isWhole(lengthMs / STEP_MS) && timing.rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
-    if (!possible) {
-      return Optional.empty();
-    }
-    Timing finer = new Timing(timing.startS(), lengthMs / 1000, (int) Math.rint(timing.rows() * parts));
-    String provenance = smoothedLess(parts);
-    return Optional.of(
-        new EstimatedRates(
-            training, new Session(session.neurons(), session.trials(), session.tasks(), finer, session.stimulations(), provenance), events,
-            populations));
+        && isWhole(lengthMs / STEP_MS) && rows() * parts <= ResponseEstimate.MOST_FREQUENCIES;
+    return possible ? Optional.of(inRows(lengthMs, (int) Math.rint(rows() * parts), smoothedLess(parts), detail)) : Optional.empty();
+  }
+
+  private EstimatedRates inRows(double lengthMs, int rows, String provenance, Detail finer) {
+    Timing timing = new Timing(session.timing().startS(), lengthMs / 1000, rows);
+    Session described = new Session(session.neurons(), session.trials(), session.tasks(), timing, session.stimulations(), provenance);
+    return new EstimatedRates(training, described, events, populations, finer);
   }
 
   /** The provenance with a kernel that is shorter by this factor, so that figures show what the shorter rows do. */
@@ -226,12 +292,12 @@ public final class EstimatedRates implements RatesToLearn {
   }
 
   public static EstimatedRates of(TrainingSet training) {
-    return new EstimatedRates(training, training.description(), SessionEvents.find(training), PseudoPopulation.of(training));
+    return new EstimatedRates(training, training.description(), SessionEvents.find(training), PseudoPopulation.of(training), Detail.NONE);
   }
 
   /** The same with the events of these columns of the table of trials. */
   public EstimatedRates withEvents(List<String> columns) {
-    return new EstimatedRates(training, session, SessionEvents.choose(training.path(), session, columns), populations);
+    return new EstimatedRates(training, session, SessionEvents.choose(training.path(), session, columns), populations, detail);
   }
 
   /** The stimulations of the recording, each of which says whether it is learned or predicted. */
@@ -247,7 +313,7 @@ public final class EstimatedRates implements RatesToLearn {
   @Override
   public synchronized RateTable table() {
     if (table == null) {
-      table = ratesHz(DenoisedRates::responses, 0).orElseGet(() -> training.smoothedPsths().firstConditions(tasks()));
+      table = ratesHz(this::responses, 0).orElseGet(() -> training.smoothedPsths().firstConditions(tasks()));
     }
     return table;
   }
@@ -288,11 +354,15 @@ public final class EstimatedRates implements RatesToLearn {
    * the rate that the current at this time will cause.
    */
   public Optional<RateTable> targets() {
-    return ratesHz(DenoisedRates::responses, afterMs());
+    return ratesHz(this::responses, afterMs());
+  }
+
+  private ResponseEstimate responses(DenoisedRates estimate) {
+    return estimate.responses(detail.rowsPerEstimate);
   }
 
   /** Time of the rates to be learned after the centres of their rows, ms. */
   public double afterMs() {
-    return populations.isEmpty() ? 0 : rowMs() / 2 + RESPONSE_DELAY_MS;
+    return populations.isEmpty() ? 0 : rowMs() / 2 + (rowMs() < SHORTEST_ROW_MS ? BRIEF_RESPONSE_DELAY_MS : RESPONSE_DELAY_MS);
   }
 }

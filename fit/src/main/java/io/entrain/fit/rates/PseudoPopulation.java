@@ -5,7 +5,6 @@ import io.entrain.comparison.SpikeTrains.Trial;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
-import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SessionPart;
 import java.nio.IntBuffer;
 import java.util.ArrayList;
@@ -111,12 +110,7 @@ final class PseudoPopulation {
     return Optional.empty();
   }
 
-  /** The estimate for its tasks without a stimulation, in the rows of a recording. */
-  DenoisedRates denoised(Session recording) {
-    return denoised(recording.undisturbedTasks(), recording.timing().rows(), 1000 * recording.timing().binWidthS());
-  }
-
-  /** {@code undisturbedTasks}: their number in the recording. */
+  /** The estimate for its tasks without a stimulation. {@code undisturbedTasks}: their number in the recording. */
   DenoisedRates denoised(int undisturbedTasks, int rows, double rowMs) {
     int controls = (int) Arrays.stream(part.tasks()).filter(task -> task < undisturbedTasks).count();
     return estimates.computeIfAbsent(rows, _ -> new DenoisedRates(() -> trials(undisturbedTasks), controls, rows, rowMs));

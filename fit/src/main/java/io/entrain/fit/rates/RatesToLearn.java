@@ -3,6 +3,7 @@ package io.entrain.fit.rates;
 import io.entrain.fit.data.RateTable;
 import io.entrain.recordings.TrialEvents.Event;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** Firing rates that a network shall learn, and what is known of them. */
 public interface RatesToLearn {
@@ -28,6 +29,11 @@ public interface RatesToLearn {
 
   /** Whether the neurons fire differently in different tasks already in the first {@code untilMs} of the trials. */
   boolean differBetweenTasks(double untilMs);
+
+  /** The width of the inputs that can build the brief peaks of these rates, ms; empty if none are known. */
+  default OptionalDouble peakWidthMs() {
+    return OptionalDouble.empty();
+  }
 
   /**
    * How fast the rates change, ms: the time constant of a response with the same ratio of variance to mean squared slope. A sinusoid has

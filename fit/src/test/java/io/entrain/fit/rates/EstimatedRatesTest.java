@@ -1,16 +1,20 @@
 package io.entrain.fit.rates;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.GivenSettings;
 import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.SettingsCheck;
 import io.entrain.fit.data.RateTable;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.events.AlignmentCheck;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.recordings.ConvertedRecording;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** 20 trials of 1 s in rows of 20 ms. Each of 40 neurons fires five spikes around its own time. */
 class EstimatedRatesTest {
@@ -118,6 +123,36 @@ class EstimatedRatesTest {
     assertThat(rates.withRowsOf(10).orElseThrow().session().timing().rows()).isEqualTo(100);
     assertThat(rates.withRowsOf(15)).isEmpty();
     assertThat(rates.withRowsOf(40)).isEmpty();
+  }
+
+  @Test
+  void shouldGiveBriefPeaksNarrowInputsThatLearnTwiceInEachBin() {
+    ExperimentConfig config = network(rates(4).resolved().withBriefPeaks(_ -> true).orElseThrow());
+    assertThat(config.time().learnEveryMs()).isEqualTo(2.5);
+    assertThat(config.generators().feedForwardRates().number("widest")).isEqualTo(2.5);
+  }
+
+  @Test
+  void shouldKeepTheEstimateOfBriefPeaksInTheHalvedRows() {
+    EstimatedRates estimated = rates(4).resolved();
+    RateTable halved = estimated.withBriefPeaks(_ -> true).orElseThrow().table();
+    for (int row = 0; row < halved.bins(); row++) {
+      assertThat(halved.hz(0, row, 7)).isCloseTo(estimated.table().hz(0, row / 2, 7), within(0.01f));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {100, 400, 1000})
+  void shouldNotTakeTheNoiseOfShortRowsForBriefPeaks(double widthMs) {
+    assertThat(rates(widthMs).withRowsOf(5).orElseThrow().withBriefPeaks(_ -> true)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sig=0.5, 2.5", "learn_every=5ms, 5", "dt=1ms, 5"})
+  void shouldHalveTheRowsOfBriefPeaksOnlyIfTheSettingsPermitIt(String setting, double rowMs) {
+    GivenSettings given = new GivenSettings("--set", List.of(setting));
+    SettingsCheck settings = new SettingsCheck(given, RecordedNetwork.method(Inputs.TILED), null, DesignOverrides.NONE, temporary);
+    assertThat(rates(4).resolved().withBriefPeaks(settings::permits).orElseThrow().rowMs()).isEqualTo(rowMs);
   }
 
   @Test

@@ -27,7 +27,7 @@ class RareConditionsTest {
   }
 
   private static RateTable estimate(SpikeTrains trials, int conditions) {
-    return new DenoisedRates(() -> trials, conditions, BINS, 50).responses().rates(0);
+    return new DenoisedRates(() -> trials, conditions, BINS, 50).responses(1).rates(0);
   }
 
   @Test

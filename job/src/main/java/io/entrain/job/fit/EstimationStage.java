@@ -178,8 +178,11 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
       return inRows;
     }
     FitSpec spec = plan.spec();
-    new SettingsCheck(spec.settings(), RecordedNetwork.method(spec.inputs), spec.hidden, plan.overrides(), directory).run(rates);
-    return rates.resolved();
+    SettingsCheck settings =
+        new SettingsCheck(spec.settings(), RecordedNetwork.method(spec.inputs), spec.hidden, plan.overrides(), directory);
+    settings.run(rates);
+    EstimatedRates resolved = rates.resolved();
+    return method().buildsBriefPeaks() ? resolved.withBriefPeaks(settings::permits).orElse(resolved) : resolved;
   }
 
   private void reportParameters(EstimatedRates rates, AlignmentCheck alignment) {
