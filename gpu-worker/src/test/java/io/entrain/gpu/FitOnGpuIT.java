@@ -192,6 +192,22 @@ class FitOnGpuIT {
 
   @Test
   @Tag("slow")
+  void shouldFitAndScoreSignalsWithTheBitsOfProcessors() throws IOException {
+    Path recording = recording(UNITS, ConvertOptions.defaults().signals("light").signalKind("light=held"));
+    FitSpec spec = SPEC.withSettings(List.of("dt = 1 ms"));
+    Path expected = folder.resolve("processors");
+    Path network = folder.resolve("gpu");
+    FitJob.Result local = FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
+    FitJob.Result onGpu = FitJob.run(FitRequest.of(network, recording, spec), withGpus(JobListener.NONE));
+    assertThat(onGpu.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
+    assertThat(gpus.used()).containsExactly(0);
+    assertThat(digests(network)).isEqualTo(digests(expected));
+    assertThat(onGpu.evaluation().orElseThrow().signals()).isPresent().get().usingRecursiveComparison()
+        .isEqualTo(local.evaluation().orElseThrow().signals().orElseThrow());
+  }
+
+  @Test
+  @Tag("slow")
   void shouldFitANetworkWithPulsesWithTheBitsOfProcessors() throws IOException {
     FitSpec spec = SPEC.withInputs(RecordedNetwork.Inputs.PULSES).withHidden(16).withSettings(List.of("dt = 1 ms"));
     Path recording = recording(UNITS, ConvertOptions.defaults());
