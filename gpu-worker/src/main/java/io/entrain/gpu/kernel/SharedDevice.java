@@ -163,7 +163,7 @@ public final class SharedDevice {
     return call(() -> {
       kernel(SMALL_KERNEL);
       collectGarbage(common, wanted);
-      return driver().freeBytes();
+      return driver().freeBytes() + retired.stream().mapToLong(DeviceBuffer::bytes).sum();
     });
   }
 

@@ -17,7 +17,7 @@ class StreamsTest {
   private static final long MEMORY = 1 << 20;
 
   private final PtxDriver driver = new PtxDriver(1, MEMORY);
-  private final SharedDevice shared = new SharedDevice("GPU 0", () -> driver, "", Duration.ofMinutes(1));
+  private final SharedDevice shared = new SharedDevice("GPU 0", () -> driver, Device.ptx(), Duration.ofMinutes(1));
   private final Device first = new Device(shared, Precision.FLOAT32);
   private final Device second = new Device(shared, Precision.FLOAT32);
 
@@ -44,6 +44,12 @@ class StreamsTest {
       allocateAndReleaseBeside();
       assertThat(first.integers(MEMORY / 5).bytes()).isGreaterThan(MEMORY / 2);
     });
+  }
+
+  @Test
+  void shouldCountWhatWasReleasedAsFree() {
+    first.run(this::allocateAndReleaseBeside);
+    assertThat(shared.freeBytes(0)).isEqualTo(MEMORY);
   }
 
   @Test
