@@ -38,9 +38,11 @@ final class FloatEquationKernel {
 
   /** The instructions of {@link EquationProgram}, with the arrays of this kernel as their operands. */
   Instruction[] translate(List<Assignment> assignments) {
-    return EquationProgram.translate(assignments, variables.length).stream()
-        .map(next -> new Instruction(next.operation(), array(next.left()), array(next.right()), array(next.result())))
-        .toArray(Instruction[]::new);
+    List<Instruction> program = new ArrayList<>();
+    for (EquationProgram.Instruction next : EquationProgram.translate(assignments, variables.length)) {
+      program.add(new Instruction(next.operation(), array(next.left()), array(next.right()), array(next.result())));
+    }
+    return program.toArray(Instruction[]::new);
   }
 
   private float[] array(Formula operand) {
