@@ -23,9 +23,9 @@ public final class TestBackend implements Backend {
   private final int neuronsPerBlock;
   private final List<SharedDevice> devices;
 
-  /** A backend for {@link java.util.ServiceLoader}. */
+  /** A backend for {@link java.util.ServiceLoader}, which creates it in every search, so it opens no device before it is used. */
   public TestBackend() {
-    this(NEURONS_PER_BLOCK, device(0, TestDevices.open(0), Device.ptx()));
+    this(NEURONS_PER_BLOCK, new SharedDevice("GPU 0 (interpreter)", () -> TestDevices.open(0), Device.ptx(), WAIT_LIMIT));
   }
 
   /**
