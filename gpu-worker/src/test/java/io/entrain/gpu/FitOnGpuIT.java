@@ -198,9 +198,17 @@ class FitOnGpuIT {
     Path expected = folder.resolve("processors");
     Path network = folder.resolve("gpu");
     FitJob.Result local = FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
-    FitJob.Result onGpu = FitJob.run(FitRequest.of(network, recording, spec), withGpus(JobListener.NONE));
+    Set<Map<String, Work>> duringScoring = new HashSet<>();
+    FitJob.Result onGpu = FitJob.run(FitRequest.of(network, recording, spec), withGpus(new JobListener() {
+      @Override
+      public void advanced(String phase, long done, long total) {
+        if (phase.equals("held-out trials")) {
+          duringScoring.add(gpus.driver(0).work());
+        }
+      }
+    }));
+    assertThat(duringScoring).as("work of the GPU").hasSizeGreaterThan(1);
     assertThat(onGpu.warnings()).extracting(Warning::message).noneMatch(message -> message.startsWith(Backend.PROCESSORS_USED));
-    assertThat(gpus.used()).containsExactly(0);
     assertThat(digests(network)).isEqualTo(digests(expected));
     assertThat(onGpu.evaluation().orElseThrow().signals()).isPresent().get().usingRecursiveComparison()
         .isEqualTo(local.evaluation().orElseThrow().signals().orElseThrow());

@@ -78,6 +78,16 @@ public record JobContext(
     return new LocalExperiment(directory, hardware, otherNodes.shardsFor(directory.path(), fitsDevice), DividedWork.ofTrials(otherNodes));
   }
 
+  /**
+   * Runs trials of a network in this process, on the hardware that suits them. If a GPU fails, the work may be done again on processors.
+   *
+   * @param trials the number of trials of each task
+   */
+  public <T> T onHardware(ExperimentDirectory directory, int trials, Function<LocalExperiment, T> work) {
+    return HardwareChoice
+        .run(HardwareChoice.backend(this, directory, trials), backend -> work.apply(new LocalExperiment(directory, backend)), this);
+  }
+
   /** Runs a job. All of its parallel work shares one executor with these threads, also that of the jobs that are its steps. */
   public <T> T run(Function<Reporter, T> job) {
     Reporter reporter = new Reporter(this);

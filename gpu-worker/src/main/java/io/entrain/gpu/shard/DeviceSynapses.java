@@ -66,9 +66,10 @@ final class DeviceSynapses {
 
   /** The smallest power of two that is not below the mean length of a list. Only the lists of a single block get more than a warp. */
   private static int threadsPerSpike(double meanList, Blocks blocks) {
-    int most = blocks.count() > 1 ? Blocks.WARP : Math.min(Integer.lowestOneBit(blocks.threads()), blocks.threads() / MIN_CONCURRENT_SPIKES);
+    int inOneBlock = Math.min(Integer.lowestOneBit(blocks.threads()), blocks.threads() / MIN_CONCURRENT_SPIKES);
+    int most = blocks.count() > 1 ? Blocks.WARP : Math.max(Blocks.WARP, inOneBlock);
     int threads = 1;
-    while (threads < meanList && 2 * threads <= Math.max(Blocks.WARP, most)) {
+    while (threads < meanList && 2 * threads <= most) {
       threads *= 2;
     }
     return threads;

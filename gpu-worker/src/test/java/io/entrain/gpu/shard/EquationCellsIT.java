@@ -81,7 +81,8 @@ class EquationCellsIT {
       double[] potentials = new double[model.neurons()];
       List<Integer> spikes = new ArrayList<>();
       for (int trial = 0; trial < kinds.length; trial++) {
-        TrialInputs inputs = new RandomTrialInputs(experiment.config(), model.constants(), "test", trial + 1, experiment.tasks().getFirst());
+        TrialInputs inputs =
+            new RandomTrialInputs(experiment.config(), model.constants(), "test", trial + 1, experiment.tasks().getFirst());
         Arrays.stream(part.run(kinds[trial], inputs, _ -> new LastPotentials(potentials))).forEach(spikes::add);
       }
       return new Outcome(spikes, Arrays.stream(potentials).boxed().toList(), part.weightDigest(0));

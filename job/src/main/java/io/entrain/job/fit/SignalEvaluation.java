@@ -1,10 +1,10 @@
 package io.entrain.job.fit;
 
 import io.entrain.comparison.RecordingFile;
-import io.entrain.engine.simulation.Backend;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.Identifiability;
+import io.entrain.job.JobContext;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
 import io.entrain.result.provenance.NetworkReleases;
@@ -12,7 +12,6 @@ import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.provenance.StoredResult;
 import io.entrain.result.table.PredictedTrialsFile;
-import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
@@ -49,12 +48,13 @@ record SignalEvaluation(ExperimentDirectory directory, RecordingFile recording, 
     return score;
   }
 
-  /** It reads the currents in every few steps, which only processors in this process can do quickly. */
   private Optional<SignalScore> score(StoredNetwork stored, WeightsId weights, Estimates estimates) {
-    TestedNetwork network = TestedNetwork.open(
-        new LocalExperiment(directory, Backend.processors()), new RestorePoint.Loop(weights.loop()), reporter.context().parallelism(),
-        reporter::warn);
-    SignalScoring.Result result = SignalScoring.score(network, directory.files(), estimates, recording, reporter);
+    JobContext context = reporter.context();
+    int trials = Math.ceilDiv(SignalScoring.MIN_BATCH_TRIALS, directory.files().tasks());
+    SignalScoring.Result result = context.onHardware(directory, trials, source -> {
+      TestedNetwork network = TestedNetwork.open(source, new RestorePoint.Loop(weights.loop()), context.parallelism(), reporter::warn);
+      return SignalScoring.score(network, directory.files(), estimates, recording, reporter);
+    });
     ResultFiles.FIT.removeFrom(directory.path(), List.of(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)));
     if (stored.results().comparison().filter(earlier -> earlier.state() != StoredResult.State.CURRENT).isPresent()) {
       ResultFiles.COMPARISON.removeFrom(directory.path(), List.of()); // it belongs to the result that is replaced

@@ -55,6 +55,9 @@ final class SignalScoring {
   /** So many trials have their inputs in memory at once. */
   private static final int BATCH = 32;
 
+  /** The trials that are simulated together, at least. */
+  static final int MIN_BATCH_TRIALS = BATCH * MIN_REPETITIONS;
+
   /** {@code score}: empty if no trials are held out. */
   record Result(Optional<SignalScore> score, PredictedTrials trials) {}
 
