@@ -25,6 +25,7 @@ import io.entrain.gpu.shard.DevicePartitionFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -187,6 +188,11 @@ public final class GpuBackend implements Backend {
   @Override
   public double latencySeconds(NetworkSize network, boolean acrossNodes) {
     return latency.seconds(network, acrossNodes);
+  }
+
+  @Override
+  public OptionalDouble batchLatencySeconds(NetworkSize network, long trials) {
+    return latency.batchSeconds(network, trials, (facts.isEmpty() ? USUAL : facts.getFirst()).multiprocessors());
   }
 
   @Override

@@ -52,4 +52,12 @@ class GpuLatencyTest {
     assertThat(1000 * speed.oneThread()).isCloseTo(oneThreadMs, within(0.05));
     assertThat(speed.onGpus(SpeedEstimate.THREADS_PER_GPU, false) < speed.oneThread() / 2).as("%s", speed).isEqualTo(faster);
   }
+
+  /** A trial has 20 000 steps of 4 microseconds, and each of 132 multiprocessors takes two of 970 neurons, or one of 4096. */
+  @ParameterizedTest
+  @CsvSource({"970, 264, 1.08", "970, 265, 1.16", "4096, 264, 1.16", "4097, 264, NaN"})
+  void shouldLetTheTrialsOfASmallNetworkWaitTogether(int neurons, int trials, double seconds) {
+    NetworkSize network = new NetworkSize(ConfigLoader.parse("seed = 1, Ncells = " + neurons, Path.of("")).experiment(), 58, 1, false);
+    assertThat(GpuLatency.ESTIMATED.batchSeconds(network, trials, 132).orElse(Double.NaN)).isCloseTo(seconds, within(1e-9));
+  }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class HardwareChoiceTest {
@@ -44,6 +45,11 @@ class HardwareChoiceTest {
     @Override
     public double latencySeconds(NetworkSize network, boolean acrossNodes) {
       return 0.2;
+    }
+
+    @Override
+    public OptionalDouble batchLatencySeconds(NetworkSize network, long trials) {
+      return OptionalDouble.of(10);
     }
 
     @Override
@@ -133,6 +139,13 @@ class HardwareChoiceTest {
   @Test
   void shouldCountTheWaitingOfNetworksThatRunAtTheSameTimeOnce() {
     assertThat(new Workload(NETWORK, 4, 4, HEAP).reasonForProcessors(new Gpus(2, 1))).get().asString().contains("and 460 ms on GPUs");
+  }
+
+  @Test
+  void shouldShareTheWaitingAmongTheTrialsOfABatch() {
+    NetworkSize tested = NETWORK.withoutLearning();
+    assertThat(new Workload(tested, 16, 1, HEAP, 100).reasonForProcessors(new Gpus(1, 1))).get().asString().contains("110 ms on GPUs");
+    assertThat(new Workload(tested, 16, 1, HEAP, 10_000).reasonForProcessors(new Gpus(1, 1))).isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 
@@ -99,6 +100,14 @@ public interface Backend {
    */
   default double latencySeconds(NetworkSize network, boolean acrossNodes) {
     return 0;
+  }
+
+  /**
+   * As {@link #latencySeconds}, for all of some trials without learning together. Empty if they run one after the other. The device need not
+   * exist.
+   */
+  default OptionalDouble batchLatencySeconds(NetworkSize network, long trials) {
+    return OptionalDouble.empty();
   }
 
   /** The number of such networks whose {@linkplain #latencySeconds waiting} overlaps on one device. The device need not exist. */
