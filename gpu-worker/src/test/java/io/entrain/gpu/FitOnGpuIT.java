@@ -14,7 +14,6 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.gpu.ptx.PtxDriver;
-import io.entrain.gpu.ptx.Work;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
@@ -136,7 +135,8 @@ class FitOnGpuIT {
       for (int number = 0; number < count; number++) {
         PtxDriver driver = machine.driver(number);
         String place = "%s on GPU %d of %d".formatted(name, number, count);
-        assertThat(driver.work().keySet()).as(place).anyMatch(kernel -> kernel.startsWith("steps_lif")).doesNotContain("gain_f32");
+        String simulating = name.equals("train") ? "steps_lif" : "trials_lif";
+        assertThat(driver.work().keySet()).as(place).anyMatch(kernel -> kernel.startsWith(simulating)).doesNotContain("gain_f32");
         assertThat((double) driver.waits() / steps).as("waits of " + place).isPositive().isLessThan(MAX_WAITS_PER_STEP);
         assertThat((double) driver.copies() / steps).as("copies of " + place).isLessThan(MAX_COPIES_PER_STEP);
       }
@@ -153,15 +153,17 @@ class FitOnGpuIT {
     FitJob.run(FitRequest.of(expected, recording, spec), JobContext.local(1, JobListener.NONE));
     assertThat(expected.resolve("wpPenalty.h5")).exists();
 
-    Map<String, Set<Work>> simulated = new ConcurrentHashMap<>();
+    Map<String, Set<Integer>> simulated = new ConcurrentHashMap<>();
     Path network = folder.resolve("gpu");
     FitJob.run(FitRequest.of(network, recording, spec), withGpus(new JobListener() {
+      private int launchesBefore;
+
+      /** A whole batch can end before its first trial is reported, so the launches at the report before it count, too. */
       @Override
-      public void advanced(String phase, long done, long total) {
-        if (done == 1 || done == total) {
-          Work steps = gpus.driver(0).work().get("steps_lif_alone_f32");
-          simulated.computeIfAbsent(phase, _ -> new HashSet<>()).add(steps);
-        }
+      public synchronized void advanced(String phase, long done, long total) {
+        int launches = gpus.driver(0).launches("steps_lif_alone_f32") + gpus.driver(0).launches("trials_lif_narrow_f32");
+        simulated.computeIfAbsent(phase, _ -> new HashSet<>(Set.of(launchesBefore))).add(launches);
+        launchesBefore = launches;
       }
     }));
     for (String phase : List.of("training", "trials of the pilot run")) {
