@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Simulates the trials of a small network on GPUs, hundreds in one launch. The devices draw the inputs and reduce the currents, and take
- * groups of trials in turn. While the host passes on the records of a group, its device simulates the next one.
+ * groups of trials in turn. One thread of the host serves the devices, while the others pass on the records that it has read.
  *
  * <p>Another simulator gets the trials if the weights form no matrices, or if the memory of a device does not suffice for a group.
  */
@@ -137,8 +137,9 @@ public final class BatchedTrials implements TrialSimulator {
     Map<Integer, ConditionSums> complete() {
       if (pending.end() > 0 && !unsuited && attempt(BatchedTrials.this::prepare)) {
         devices.forEach(this::beginGroup);
-        while (!busy.isEmpty() && attempt(() -> add(busy.element().finish()))) {
-          deliverGroup(busy.remove());
+        for (Optional<GroupRecords> read = nextRecords(); read.isPresent();) {
+          GroupRecords present = read.get();
+          read = Parallel.beside(() -> deliver(present), this::nextRecords);
         }
         devices.forEach(TrialDevice::endRun);
       }
@@ -161,21 +162,22 @@ public final class BatchedTrials implements TrialSimulator {
       }
     }
 
-    private void deliverGroup(TrialDevice device) {
-      for (boolean more = true; more;) {
-        GroupRecords slice = device.read();
-        more = device.hasRecords();
-        if (!more) {
-          beginGroup(device);
-        }
-        deliver(slice);
-        pending.remove(slice.size());
+    /** Waits for the next records; empty after the last ones, or if memory is short. A device then begins its next group at once. */
+    private Optional<GroupRecords> nextRecords() {
+      TrialDevice device = busy.peek();
+      if (device == null || !device.hasRecords() && !attempt(() -> add(device.finish()))) {
+        return Optional.empty();
       }
+      GroupRecords read = device.read();
+      pending.remove(read.size());
+      if (!device.hasRecords()) {
+        beginGroup(busy.remove());
+      }
+      return Optional.of(read);
     }
 
-    /** The threads take the records in ascending order, so that a receiver that waits for an earlier one does not wait forever. */
-    private void deliver(GroupRecords slice) {
-      Parallel.forEach(slice.size(), index -> records.accept(slice.get(index), slice.first() + index));
+    private void deliver(GroupRecords read) {
+      Parallel.forEach(read.size(), index -> records.accept(read.get(index), read.first() + index));
     }
   }
 }

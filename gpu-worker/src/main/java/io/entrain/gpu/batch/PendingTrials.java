@@ -41,7 +41,7 @@ final class PendingTrials {
     return taken.get(index - first);
   }
 
-  /** Notes that the records of the first trials were delivered. */
+  /** Notes that the records of the first trials were read. */
   void remove(int count) {
     taken.subList(0, count).clear();
     first += count;

@@ -10,9 +10,12 @@ import io.entrain.gpu.driver.DeviceBuffer;
 import io.entrain.gpu.kernel.Device;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -47,11 +50,13 @@ final class TrialDevice {
   /** The numbers of spikes in the parts of the trials, as {@link TrialKernels#listSpikes} has them. */
   private int[] spikeCounts = {};
 
-  /** The number of trials of the group whose records were read. */
+  /** The numbers of trials of the group that have ended, which are all or none, and of those whose records were read. */
+  private int ended;
+
   private int read;
 
-  /** The memory of the host into which results are copied. */
-  private MemorySegment staging = MemorySegment.NULL;
+  /** The memories of the host into which results are copied in turn. */
+  private final Queue<MemorySegment> stagings = new ArrayDeque<>(List.of(MemorySegment.NULL, MemorySegment.NULL));
 
   /** Only for work that the device runs. */
   TrialDevice(Device device, NetworkModel model, DenseWeights weights, BatchLimits limits) {
@@ -135,6 +140,7 @@ final class TrialDevice {
       kernels.listSpikes(structures.buffer().address(), group.size(), counters.buffer(), 0, 0);
       spikeCounts = readCounters(2 * PARTS * group.size());
       secondsPerTrial = (System.nanoTime() - beganNanos) * 1e-9 / group.size();
+      ended = group.size();
       read = 0;
       long mostSpikes = 0;
       for (int from = 0, to; from < group.size(); from = to) {
@@ -173,12 +179,12 @@ final class TrialDevice {
     return to;
   }
 
-  /** Whether the group has records that were not read. */
+  /** Whether the group is finished, and has records that were not read. */
   boolean hasRecords() {
-    return read < group.size();
+    return read < ended;
   }
 
-  /** Copies the next records to the host. They are valid until the next call, also if another group has begun. */
+  /** Copies the next records to the host. They stay valid during the next call, also if another group has begun. */
   GroupRecords read() {
     int from = read;
     read = endOfSlice(from);
@@ -188,9 +194,11 @@ final class TrialDevice {
       places[part] = Math.addExact(places[part - 1], spikeCounts[2 * PARTS * from + part - 1]);
     }
     long bytes = resultBytes(from, read);
+    MemorySegment staging = stagings.remove();
     if (staging.byteSize() < bytes) {
       staging = Arena.ofAuto().allocate(Math.max(bytes, Math.min(2 * bytes, limits.hostBytes())));
     }
+    stagings.add(staging);
     GroupRecords records = new GroupRecords(layout, group, from, places, staging, secondsPerTrial);
     device.run(() -> {
       DeviceBuffer lists = spikeLists.buffer();
