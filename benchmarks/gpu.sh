@@ -7,6 +7,8 @@
 #                               if it is installed
 #   benchmarks/gpu.sh fit       a default fit and a fit with pulses, each with a perturbation. RECORDING=FILE names a converted recording;
 #                               the default is a synthetic one of 600 units
+#   benchmarks/gpu.sh trials    the trials a second of a large perturbation and a large test of that fit, and the time of a screen, on a
+#                               GPU and on all processors, whose results must have the same bits
 #   benchmarks/gpu.sh faults    a run on two nodes, one of which is killed; and a GPU whose memory is taken, for some seconds
 #   benchmarks/gpu.sh --try     tries the script itself: all parts with small networks, on processors
 # It runs in the source tree, in an unpacked release, and in the archive that gpu-bundle.sh makes. A check that fails does not stop the
@@ -15,7 +17,7 @@ recording=${RECORDING:+$(realpath -e "$RECORDING")} || exit 2
 cd "$(dirname "$0")/.." || exit 1
 part=${1:-}
 case $part in
-  all | speed | results | fit | faults) backend=gpu gpu=--gpu=1 end=$(($(date +%s) + 470)) ;;
+  all | speed | results | fit | trials | faults) backend=gpu gpu=--gpu=1 end=$(($(date +%s) + 470)) ;;
   --try) backend=cpu gpu=--gpu end=$(($(date +%s) + 7200)) ;;
   *)
     sed -n '2,/^recording=/{/^#/s/^# \{0,1\}//p;}' "$0" >&2
@@ -84,7 +86,10 @@ check() {
   { list results 60 known_results float32 && list results 60 known_results float64; } | together
   alone speed 90 loop published $backend
   alone speed 60 loop default $backend cpu
-  [ -n "$recording" ] || alone fit 60 synthetic_recording
+  if [ -z "$recording" ] && { wanted fit || wanted trials; }; then
+    sh benchmarks/gpu/check.sh 60 synthetic_recording
+  fi
+  alone trials 240 trial_rates
   {
     list fit 180 fit tiled
     list fit 180 fit pulses

@@ -55,11 +55,19 @@ compare_files() {
   cmp "$folder/processors/$1" "$folder/gpu/$1"
 }
 
-# Runs a command, and sets "seconds" to its duration.
+# Compares all files of the two folders that match the pattern $1.
+compare_results() {
+  for result in "$folder/processors/"$1; do
+    compare_files "${result#"$folder/processors/"}"
+  done
+}
+
+# Runs a command, and sets "seconds" and "milliseconds" to its duration.
 timed() {
   began=$(date +%s%N)
   "$@"
-  tenths=$((($(date +%s%N) - began) / 100000000))
+  milliseconds=$((($(date +%s%N) - began) / 1000000))
+  tenths=$((milliseconds / 100))
   # shellcheck disable=SC2034 # for the caller
   seconds=$((tenths / 10)).$((tenths % 10))
 }

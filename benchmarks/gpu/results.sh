@@ -100,8 +100,6 @@ fit() {
   compare_checkpoints
   run_on_gpu perturb "$folder/gpu" --silence 10% --no-plot ${small:+-n 2} "$gpu"
   run perturb "$folder/processors" --silence 10% --no-plot ${small:+-n 2}
-  for effects in "$folder"/processors/perturbations/*.h5; do
-    compare_files "perturbations/${effects##*/}"
-  done
+  compare_results 'perturbations/*.h5'
   say 'the same checkpoint, and the same effects of a perturbation'
 }

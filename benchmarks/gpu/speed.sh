@@ -44,3 +44,46 @@ sweep_times() {
     say "cpu $seconds s]"
   done
 }
+
+# Fits a network on processors, and then asks it the same questions on a GPU and on all processors.
+trial_rates() {
+  run fit "$folder/processors" "${recording:-$data/session.h5}" --seed 1 ${small:+-n 2}
+  conditions=$(sed -n 's/^[0-9 ]* units.*, \([0-9]*\) conditions\{0,1\},.*/\1/p' "$folder/output" | head -n 1)
+  [ -n "$conditions" ] || fail 'the fit has not named its conditions'
+  cp -r "$folder/processors" "$folder/gpu"
+  # Processors then need about the same time on every machine.
+  many=$((500 * $(nproc) / conditions + 20))
+  [ -z "$small" ] || many=40
+  # A perturbation also has two trials without it for each of its own.
+  trials_a_second $many $((3 * conditions)) perturb --silence 'neuron <= 10'
+  compare_results 'perturbations/*.h5'
+  trials_a_second $((4 * many)) "$conditions" test
+  compare_results test.h5
+  run_both perturb --silence 'neuron > 0' --each ${small:+-n 2}
+  compare_results 'screens/*.h5'
+  say "[screen of all units: gpu $((gpu_ms / 1000)) s, cpu $((cpu_ms / 1000)) s]"
+  say "the same results, digest $(cd "$folder/gpu" && cat perturbations/*.h5 test.h5 screens/*.h5 | cksum | cut -d ' ' -f 1)"
+}
+
+# The speed of a command with its analysis, but without its start, which is the time with -n 10. The arguments are the value of -n, the
+# trials for each unit of it, and the command with its options.
+trials_a_second() {
+  count=$1 trials=$((($1 - 10) * $2))
+  shift 2
+  run_both "$@" -n 10
+  gpu_start_ms=$gpu_ms cpu_start_ms=$cpu_ms
+  run_both "$@" -n "$count"
+  say "$(awk -v name="$1" -v trials=$trials -v gpu=$((gpu_ms - gpu_start_ms)) -v cpu=$((cpu_ms - cpu_start_ms)) '
+    function rate(ms) { return ms < 100 ? "too fast to measure" : sprintf("%d trials/s in %.1f s", 1000 * trials / ms, ms / 1000) }
+    BEGIN { printf "[%s: gpu %s, cpu %s]", name, rate(gpu), rate(cpu) }')"
+}
+
+# Runs a command with its options for both folders, and sets "gpu_ms" and "cpu_ms" to the durations.
+run_both() {
+  command=$1
+  shift
+  timed run_on_gpu "$command" "$folder/gpu" "$@" --no-plot "$gpu"
+  gpu_ms=$milliseconds
+  timed run "$command" "$folder/processors" "$@" --no-plot
+  cpu_ms=$milliseconds
+}
