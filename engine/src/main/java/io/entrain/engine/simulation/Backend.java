@@ -93,8 +93,8 @@ public interface Backend {
   }
 
   /**
-   * Estimates the seconds of a trial in which a device waits instead of computing in parallel; 0 if they are not known. The device need not
-   * exist.
+   * Estimates the seconds of a trial in which a device waits instead of computing in parallel; 0 if they are not known. The device need
+   * not exist.
    *
    * @param acrossNodes whether other processes simulate parts of the network
    */
