@@ -51,9 +51,10 @@ public final class EquationLayout {
   /** Why a device cannot compute these equations, as a sentence; empty if it can. */
   public Optional<String> unsupported() {
     return instructions().map(Instruction::operation).filter(operation -> !OPERATIONS.contains(operation)).findFirst()
-        .map(operation -> operation == Operation.POWER
-            ? "a power (^) whose exponent is no whole number from 2 to " + EquationProgram.MAX_FACTORS
-            : "the function " + operation.name().toLowerCase(Locale.ROOT))
+        .map(
+            operation -> operation == Operation.POWER
+                ? "a power (^) whose exponent is no whole number from 2 to " + EquationProgram.MAX_FACTORS
+                : "the function " + operation.name().toLowerCase(Locale.ROOT))
         .map(function -> "cell_model uses " + function + ", which a GPU cannot compute with the same bits as processors.");
   }
 
