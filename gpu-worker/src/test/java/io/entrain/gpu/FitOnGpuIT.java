@@ -14,6 +14,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.gpu.ptx.PtxDriver;
+import io.entrain.gpu.ptx.Work;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
