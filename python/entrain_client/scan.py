@@ -185,7 +185,7 @@ def _read(directory: Path, name: str, saved_in: Any = None) -> Scan:
     effects, contents = [], []
     for fit, network in scan_request.networks(directory):
         own = _read_network(Path(saved_in or network), name, alignment.of(network))
-        contents.append([(effect.name, effect.perturbation, effect.pairs) for effect in own])
+        contents.append([(effect.name, effect.perturbation, effect.pairs, effect.beyond.shape[1]) for effect in own])
         if contents[-1] != contents[0]:
             raise EntrainError(f"{network}: has another scan with the name {name!r} than the first fit; repeat the scan of {directory}")
         effects += [(fit, effect) for effect in own]

@@ -91,13 +91,15 @@ class Screen:
         return Record(labels, **{name: getattr(self, name).ravel() for name in names}).to_pandas()
 
     def plot(self, ax: Any = None, *, noise: bool = False) -> "Figure":
-        """Draws the matrix of the effects that were ``found``. Needs Matplotlib; returns its figure.
+        """Draws the matrix of the effects that were ``found``; those that are zero by construction are grey.
 
-        ``ax``: axes to draw on. ``noise``: whether the measured effects that do not stand out from the noise are drawn, too.
+        ``ax``: axes to draw on. ``noise``: whether the measured effects that do not stand out from the noise are drawn, too. Needs
+        Matplotlib; returns its figure.
         """
         from . import figures
 
-        shown = np.isfinite(self.q_value) if noise else self.found
+        shown = self.zero_by_construction | (np.isfinite(self.q_value) if noise else self.found)
         what = "all measured effects, with their noise" if noise else f"{self.found.sum()} effects stand out from the noise"
+        what += "; grey: zero by construction" if self.zero_by_construction.any() else ""
         what = what if np.isfinite(self.q_value).any() else "all effects on other units are zero by construction"
         return figures.screen(np.where(shown, self.change_hz, np.nan), self.perturbed_ids, self.unit_ids, f"{self._title}\n{what}", ax)

@@ -108,7 +108,9 @@ final class PerturbDocument {
       recovery(effect).ifPresent(text -> document.note("Recovery after " + title + ": " + text));
     }
     rows.addWarnings(warnings);
-    document.figures().add(ScanFigure.of(name, effects.stream().map(PerturbJob.Effect::results).toList(), effects.getFirst().recorded()));
+    List<PerturbationResults> results = effects.stream().map(PerturbJob.Effect::results).toList();
+    boolean doubted = effects.stream().anyMatch(effect -> effect.doubt().isPresent());
+    document.figures().add(ScanFigure.of(name, results, effects.getFirst().recorded(), doubted));
     return document;
   }
 

@@ -202,6 +202,7 @@ public final class PerturbJob {
     if (files.scan().isEmpty()) {
       return new Result(effects, documents, reporter.warnings(), List.of(), documents.getFirst());
     }
+    reporter.advanced("storing the scan", 0, 1);
     Document document = PerturbDocument.ofScan(files.scan().orElseThrow(), effects, reporter.warnings());
     return new Result(effects, documents, reporter.warnings(), files.writeScan(effects, documents, document, recordingSha256), document);
   }

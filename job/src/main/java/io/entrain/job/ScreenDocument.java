@@ -13,7 +13,6 @@ import io.entrain.result.CsvTable;
 import io.entrain.result.Document;
 import io.entrain.result.Words;
 import io.entrain.result.figure.ScreenFigure;
-import io.entrain.training.experiment.UnitNames;
 import io.entrain.training.metrics.TestResults;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +47,7 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
   /** The warning about the effects that are zero by construction; empty if there are none. */
   static Optional<Warning> zeroByConstruction(ScreenResults screen) {
     long isolated = screen.rows().stream().filter(row -> !row.reachesOthers()).count();
-    String text = "%d of the effects are zero by construction, and were not tested: the network has no synapses that lead from the perturbed "
+    String text = "%d effects are zero by construction, and were not tested: the network has no synapses that lead from the perturbed "
         + "neuron to the unit.%s This says nothing about the brain.";
     String rows = isolated == 0 ? "" : " Of the perturbed neurons, %d of %d reach no other unit.".formatted(isolated, screen.rows().size());
     return screen.unreached() == 0
@@ -68,25 +67,27 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
         change(), period(), recorded.map(RecordedTrials::event).orElse("the stimulus"), Words.counted(screen.rows().size(), "neuron"),
         Words.counted(screen.units(), "unit"));
     Document document = Document.of(answer, subject, "PERTURBED", "AFFECTED", "RATE (Hz)", "CHANGE \u00b1 S.E. (Hz)");
-    UnitNames names = new UnitNames(neurons);
     found.stream().sorted(Comparator.comparingDouble(cell -> -Math.abs(screen.changeHz(cell.row(), cell.unit()).mean()))).limit(MAX_ROWS)
         .forEach(
             cell -> document.findings().add(
-                name(names, screen.rows().get(cell.row()).neuron()), name(names, cell.unit()),
+                name(screen.rows().get(cell.row()).neuron()), name(cell.unit()),
                 Words.format("%.2f", screen.ratesHz()[cell.unit()]), EffectRows.hz(screen.changeHz(cell.row(), cell.unit()))));
     if (found.size() > MAX_ROWS) {
       document.findings().say("These are the " + MAX_ROWS + " largest of them.");
     }
-    if (tests > 0) {
-      addLimits(document, learnedRecording);
+    if (tests > 0 && learnedRecording) {
+      document.note("These are effects in the network. No recorded trials have checked them, so even their signs may be wrong in the brain.");
     }
     Warning.notes(warnings).forEach(document::note);
+    if (tests > 0) {
+      addLimits(document);
+    }
     document.figures().add(ScreenFigure.of(screen, title()));
     document.attachments().add(Attachment.table(screen.choice().fileName(), () -> table(found)));
     return document;
   }
 
-  private void addLimits(Document document, boolean learnedRecording) {
+  private void addLimits(Document document) {
     double[] errorsHz = IntStream.range(0, screen.rows().size()).boxed().flatMapToDouble(
         row -> IntStream.range(0, screen.units()).filter(unit -> !Double.isNaN(screen.qValues()[row][unit]))
             .mapToDouble(unit -> screen.changeHz(row, unit).error()))
@@ -100,17 +101,18 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
     if (screen.measured() == TimeBins.Period.AFTER) {
       document.note("The perturbations end within the stimulus, so these are the mean changes after the stimulus.");
     }
-    if (learnedRecording) {
-      document.note("These are effects in the network. No recorded trials have checked them, so even their signs may be wrong in the brain.");
-    }
   }
 
-  private String name(UnitNames names, int neuron) {
+  /** A recorded unit has its id, and any other neuron its number from 1. */
+  private String name(int neuron) {
     if (neuron >= neurons.rows()) {
       return "feed-forward neuron " + (neuron - neurons.rows() + 1);
     }
     String area = neurons.textOr(TestResults.AREA, neuron, "");
-    return (neuron >= screen.units() ? "hidden " : "") + names.neuron(neuron) + (area.isEmpty() ? "" : ", " + SafeText.printableWords(area));
+    String name = neuron >= screen.units()
+        ? "hidden neuron " + (neuron + 1)
+        : id(neuron).isEmpty() ? "neuron " + (neuron + 1) : "unit " + SafeText.printable(id(neuron));
+    return name + (area.isEmpty() ? "" : ", " + SafeText.printableWords(area));
   }
 
   /** A row for each found effect. Neurons count from 1. */

@@ -51,8 +51,8 @@ public final class ScanFigure {
         .orElse(Axis.of("row of the table", 0.5, all.size() + 0.5).withWholeTicks());
   }
 
-  /** {@code name}: that of the scan. */
-  public static Figure of(String name, List<PerturbationResults> all, Optional<RecordedTrials> recorded) {
+  /** {@code name}: that of the scan. {@code doubted}: whether recorded trials speak against an effect, which the figure then says. */
+  public static Figure of(String name, List<PerturbationResults> all, Optional<RecordedTrials> recorded, boolean doubted) {
     ScanFigure figure = new ScanFigure(all, recorded);
     List<Panel> panels = new ArrayList<>(
         all.stream().flatMap(each -> each.judgedGroups().stream()).map(GroupEffect::title).distinct().map(figure::change).toList());
@@ -61,11 +61,15 @@ public final class ScanFigure {
     }
     PerturbationResults first = all.getFirst();
     String description = first.trials() + " pairs of trials, parameters " + first.parametersDigest();
-    String caption = figure.joined && all.size() > 1
-        ? "From " + figure.rows.getFirst().title(recorded) + " to " + figure.rows.getLast().title(recorded)
-        : "Effects in the network, in the order of the table";
+    List<String> captions = new ArrayList<>(List.of("Effects of scan " + name + " in the network"));
+    if (figure.joined) {
+      captions.add("first point: " + figure.rows.getFirst().title(recorded));
+    }
+    if (doubted) {
+      captions.add("Recorded trials speak against some of these effects; see the verdicts.");
+    }
     return Figure.of(name, "scan " + name, description, Grid.paged(Math.min(MAX_COLUMNS, panels.size()), MAX_ROWS, ROW_PT, List.of(), panels))
-        .withCaptions(List.of(caption));
+        .withCaptions(captions);
   }
 
   private static List<Variable> variables(PerturbationResults first, Optional<RecordedTrials> recorded) {

@@ -11,7 +11,6 @@ import io.entrain.result.Panel;
 import io.entrain.result.Series;
 import io.entrain.result.Words;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** The figure of a screen: the matrix of the effects that stand out from the noise, and the mean effect of each perturbed neuron. */
@@ -25,6 +24,9 @@ public final class ScreenFigure {
   /** This fraction of the found effects lies within the scale of the colours. */
   private static final double SCALED_FRACTION = 0.95;
 
+  /** Smaller effects get the colour of this fraction of the scale, so that they are not taken for the grey of 0. */
+  private static final double MIN_SHARE = 0.12;
+
   private ScreenFigure() {}
 
   /** {@code title}: the perturbations with their period. */
@@ -35,6 +37,9 @@ public final class ScreenFigure {
         screen.tests() == 0
             ? "All effects on other units are zero by construction"
             : "Only effects that stand out from the noise have a colour" + (blocks ? "; a cell shows the largest of its block" : ""));
+    if (screen.tests() > 0 && screen.unreached() > 0) {
+      captions.add("Grey: zero by construction");
+    }
     List<Grid> grids =
         List.of(Grid.of(1, MATRIX_PT, List.of(), List.of(matrix(screen))), Grid.of(1, MEANS_PT, List.of(), List.of(means(screen))));
     String description = screen.trials() + " pairs of trials, parameters " + screen.parametersDigest();
@@ -44,19 +49,32 @@ public final class ScreenFigure {
   private static Panel matrix(ScreenResults screen) {
     int rows = screen.rows().size();
     double[][] cells = new double[Math.min(rows, MAX_CELLS_OF_SIDE)][Math.min(screen.units(), MAX_CELLS_OF_SIDE)];
-    Arrays.stream(cells).forEach(row -> Arrays.fill(row, Double.NaN));
+    for (int row = 0; row < rows; row++) {
+      double[] ofBlock = cells[block(row, rows)];
+      for (int unit = 0; unit < screen.units(); unit++) {
+        if (!screen.rows().get(row).unreached().get(unit)) {
+          ofBlock[block(unit, screen.units())] = Double.NaN; // only blocks without any measurement stay 0
+        }
+      }
+    }
     double[] sizesHz = screen.found().mapToDouble(cell -> Math.abs(screen.changeHz(cell.row(), cell.unit()).mean())).sorted().toArray();
     double limitHz = sizesHz.length == 0 ? 1 : sizesHz[(int) (SCALED_FRACTION * sizesHz.length)];
     screen.found().forEach(cell -> {
-      double[] row = cells[(int) ((cell.row() + 0.5) * cells.length / rows)];
-      int column = (int) ((cell.unit() + 0.5) * row.length / screen.units());
-      double share = screen.changeHz(cell.row(), cell.unit()).mean() / limitHz;
+      double[] row = cells[block(cell.row(), rows)];
+      int column = block(cell.unit(), screen.units());
+      double changeHz = screen.changeHz(cell.row(), cell.unit()).mean();
+      double share = Math.copySign(Math.max(MIN_SHARE, Math.abs(changeHz) / limitHz), changeHz);
       row[column] = Math.abs(row[column]) >= Math.abs(share) ? row[column] : share;
     });
     String scale = sizesHz.length == 0 ? "" : Words.format("change from %.2f Hz (blue) to %+.2f Hz (red)", -limitHz, limitHz);
     Axis x = Axis.of("affected neuron", 0.5, screen.units() + 0.5).withWholeTicks();
     return new Panel(
         sizesHz.length == 0 && screen.tests() > 0 ? "no effect stands out" : "", x, perturbed(screen), List.of(Series.signedMap(scale, cells)));
+  }
+
+  /** The cell of a row or a column, of which there are so many. */
+  private static int block(int index, int count) {
+    return (int) ((index + 0.5) * Math.min(count, MAX_CELLS_OF_SIDE) / count);
   }
 
   /** The rows have the numbers of their neurons if they are few, or if these follow each other. */

@@ -15,7 +15,7 @@ const ResultTable = ({ table: { title, header, rows, text } }) => html`
 const ink = series => series.colour === "#000000" ? "currentColor" : series.colour;
 
 /** The color of a value from -1 to 1: blue below 0 and red above, and the stronger the further from 0. */
-const signed = share => `color-mix(in srgb, ${share < 0 ? "#2166ac" : "#b2182b"} ${20 + 80 * Math.min(1, Math.abs(share))}%, #d8d8d8)`;
+const signed = share => `color-mix(in srgb, ${share < 0 ? "#2166ac" : "#b2182b"} ${100 * Math.sqrt(Math.min(1, Math.abs(share)))}%, #d8d8d8)`;
 
 /** A series in SVG. `x` and `y` convert values to pixels, and `box` is the area within the axes. */
 const DrawnSeries = ({ series, x, y, box }) => {
