@@ -83,6 +83,14 @@ class TransferTest(unittest.TestCase):
         self.assertEqual(fetched.table.change_hz.tolist(), local.table.change_hz.tolist())
         self.assertEqual(fetched[1].spikes().times_s.tolist(), local[1].spikes().times_s.tolist())
 
+    def test_screens_as_this_machine_does(self) -> None:
+        network = entrain.open(self.network("py-screened"))
+        network.init()
+        run = self.cluster.submit_perturb(network.directory, 2, silence=[0, 5], each=True)
+        run.wait()
+        fetched = entrain.Screen.open(run.fetch(self.folder / "screened"))
+        self.assertEqual(fetched.change_hz.tolist(), network.screen(2, silence=[0, 5]).change_hz.tolist())
+
     def test_runs_the_python_of_the_guide(self) -> None:
         entrain.open(self.network("my-network")).init()
         self.addCleanup(os.chdir, os.getcwd())

@@ -246,6 +246,30 @@ class ScanTest(StoredFits):
         self.assertEqual(sorted(set(network.scan(2, strength=("cue", [0, 0.3])).table.strength)), [0, 0.3])
         self.assertEqual(network.scan(2, shift=("cue", [-20, 40])).plot().axes[0].get_xlabel(), "shift (ms)")
 
+    def test_opens_a_perturbation_of_a_scan_by_its_name(self) -> None:
+        network = self.with_pulses()
+        scan = network.scan(2, silence=["1:2", "3:4"], name="rows")
+        opened = network.perturbation(scan[1].name)
+        self.assertEqual((opened.perturbation, opened.during_s, opened.verdicts), ("silence 3:4", scan[1].during_s, scan[1].verdicts))
+        self.assertEqual(list(network.directory.glob("perturbations/silence-3-4*")), [])
+
+    def test_opens_a_scan_that_is_a_list_of_perturbations(self) -> None:
+        network = self.with_pulses()
+        singles = [network.perturb(2, silence=neurons) for neurons in ("5", "6")]
+        (network.directory / "perturbations/listed-scan.txt").write_text("".join(f"{each.name}\n" for each in singles))
+        self.assertEqual([each.verdicts for each in entrain.Scan.open(network.directory, "listed")], [each.verdicts for each in singles])
+
+    def test_screens_as_single_calls_perturb(self) -> None:
+        network = self.with_pulses()
+        screen = network.screen(4, drive=(entrain.by_id(["3-1", "3-2"]), 1.0), during_s=(0.05, 0.15))
+        single = network.perturb(4, drive=(entrain.by_id(["3-2"]), 1.0), during_s=(0.05, 0.15))
+        during = (single.times_s > 0.049) & (single.times_s < 0.149)
+        np.testing.assert_allclose(screen.change_hz[1], single.change_hz[:, during, : len(screen.unit_ids)].mean(axis=(0, 1)), atol=1e-9)
+        self.assertEqual((screen.perturbed_ids.tolist(), screen.during_s), (["3-1", "3-2"], single.during_s))
+        pd.testing.assert_frame_equal(entrain.Screen.open(network.directory).to_pandas(), screen.to_pandas())
+        self.assertEqual(screen.plot(noise=True).axes[0].images[0].get_array().shape, screen.change_hz.shape)
+        self.assertEqual(len(screen.document.plot().axes), 2)
+
     def test_refuses_what_is_no_scan(self) -> None:
         mistakes: Dict[str, Dict[str, Any]] = {
             "exactly one of .* it has silence and cut": {"silence": "10%", "cut": "from.excitatory"},

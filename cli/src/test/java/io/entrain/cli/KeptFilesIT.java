@@ -69,6 +69,8 @@ class KeptFilesIT {
       new Request("star", "perturb @fit --spikes all" + PERTURB + "type=='PV*'"),
       new Request("bare", "perturb @fit" + PERTURB + "type=='PV'"),
       new Request("scan", "perturb @fit -n 2 -t 1 --no-plot --perturbations @scan.csv"),
+      new Request("screen", "perturb @fit -n 2 -t 1 --no-plot --each --silence type=='PV+'"),
+      new Request("other screen", "perturb @fit -n 2 -t 1 --no-plot --each --silence type=='PV*'"),
       new Request("npz", "export @fit --to npz --into @out"),
       new Request("brian2", "export @fit --to brian2 --into @out"),
       new Request("sonata", "export @fit --to sonata"),
@@ -79,6 +81,8 @@ class KeptFilesIT {
       new Request("figures", "plot @net --format png"),
       new Request("analysis", "analyse @fit @net -n 2 -t 1 --format svg"),
       new Request("drawn", "perturb @fit -n 2 -t 1 --format svg --silence 50% --from 0.1s --to 0.2s"),
+      new Request("drawn scan", "perturb @fit -n 2 -t 1 --format svg --perturbations @scan.csv"),
+      new Request("drawn screen", "perturb @fit -n 2 -t 1 --format svg --each --silence 50%"),
       new Request("drawn", "perturb @net -n 2 -t 1 --format svg --silence 50%"));
 
   @TempDir

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.files.Directories;
 import io.entrain.hdf5.Hdf5File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +84,34 @@ class PerturbationOutputTest {
     assertThat(Path.of(last.at("/files/0").asText())).isEqualTo(data.resolve("perturbations/uncoupled.h5")).isNotEmptyFile();
   }
 
+  @Test
+  void shouldWriteOneArrayOneTableAndOneFigureOfAScreen() throws IOException {
+    JsonNode result =
+        new ObjectMapper()
+            .readTree(CommandRun.succeed("perturb", data, "--drive", "2,5,9: 1", "--each", "-n", 2, "--format", "svg", "-o", "json"));
+    assertThat(Directories.names(data.resolve("screens")))
+        .containsExactly("drive-2-5-9-1.csv", "drive-2-5-9-1.h5", "drive-2-5-9-1.svg");
+    assertThat(result.path("tested").asInt()).isEqualTo(3 * 63);
+    try (Hdf5File file = Hdf5File.open(Path.of(result.at("/files/0").asText()))) {
+      assertThat(file.shape("change_error_hz")).containsExactly(3, 64);
+    }
+  }
+
+  @Test
+  void shouldSayInEachFormThatAnEffectIsZeroByConstruction() throws IOException {
+    Path unconnected = TinyNetwork.in(shared.resolve("unconnected"), "sig = 0.3, K = 0, wpee = 0, wpie = 0, wpei = 0, wpii = 0");
+    CommandRun.succeed("init", unconnected);
+
+    assertThat(CommandRun.succeed("perturb", unconnected, "--silence", "1", "-n", 2, "--no-plot"))
+        .startsWith("The change in the others is zero by construction.").contains("0 by construction").doesNotContain("0.00 \u00b1");
+    assertThat(unconnected.resolve("perturbations/silence-1-verdicts.csv")).content().contains(",zero_by_construction").contains(",yes");
+    JsonNode result = new ObjectMapper().readTree(unconnected.resolve("perturbations/silence-1.json").toFile());
+    assertThat(result.at("/effects/0/zero_by_construction").asBoolean()).isTrue();
+    assertThat(result.at("/warnings/0/kind").asText()).isEqualTo("zero_by_construction");
+    assertThat(CommandRun.succeed("perturb", unconnected, "--silence", "1:2", "--each", "-n", 2, "--no-plot"))
+        .startsWith("All effects on other units are zero by construction.");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -90,6 +119,9 @@ class PerturbationOutputTest {
         "--silence 10% --from 20 | --from 20: needs a unit",
         "--silence 10% --seed 2 | --seed 2: needs --save-in",
         "--silence 10% --drive 10%:1 | --mix, --perturbations: only one can be given; the file can contain several",
+        "--cut from.excitatory --each | --each: needs --silence or --drive, whose neurons take turns",
+        "--silence 10% --each --controls 2 | --controls: cannot be combined with --each",
+        "--silence 10% --each --spikes all | --spikes, --record: cannot be combined with --each",
         "--silence 10% -n 1 | trials = 1: a perturbation needs at least 2, for the standard errors",
         "--silence 10% --spikes 1:4 | --spikes 1:4: must be all, because the results of a perturbation contain all neurons",
         "--shift cue:20ms --from 10ms | --from, --to: cannot be combined with --shift, which says itself when inputs change",

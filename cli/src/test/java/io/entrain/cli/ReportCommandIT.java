@@ -217,6 +217,20 @@ class ReportCommandIT {
   }
 
   @Test
+  void shouldShowANewScanAndANewScreenWithoutAReload() throws IOException, InterruptedException {
+    Path table = Files.writeString(directory.resolve("dose.csv"), "drive\n9:12: 0.1\n9:12: 0.2\n");
+    String shown =
+        "[...document.querySelectorAll('.result')].some(result => result.innerText.includes('%s') && result.querySelector('svg'))";
+    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+      run("perturb", directory, "--perturbations", table, "-n", 2, "--no-plot");
+      page.await(shown.formatted("drive 9:12: 0.2"));
+      run("perturb", directory, "--drive", "9:12: 2", "--each", "--no-plot");
+      page.await(shown.formatted("drive each of 9:12"));
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
   void shouldShowWhatHasChangedWhileItsTabWasHidden() throws IOException, InterruptedException {
     String hidden = "Object.defineProperty(document, 'hidden', { value: %s, configurable: true });"
         + "document.dispatchEvent(new Event('visibilitychange'))";

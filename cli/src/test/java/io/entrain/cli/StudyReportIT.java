@@ -194,6 +194,17 @@ class StudyReportIT {
     }
   }
 
+  @Test
+  void shouldShowEachRowOfAScanOnceWhetherItHasItsOwnTableOrNot() throws IOException, InterruptedException {
+    Path copy = copyOfStudy("scanned");
+    Path table = Files.writeString(copy.resolve("rows.csv"), "name,silence\nnamed,11%\n,12%\n");
+    CommandRun.succeed("perturb", copy, "--perturbations", table, "-n", 2);
+    try (Browser page = report(copy)) {
+      String rows = "String(data.effects.filter(effect => effect.title.startsWith('silence %s')).map(effect => effect.group))";
+      assertThat(page.evaluate(rows.formatted("11%"))).isNotEmpty().isEqualTo(page.evaluate(rows.formatted("12%")));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {".", "fold1-seed1"})
   void shouldTellPerturbationsApartThatDifferOnlyInTime(String fit) throws IOException, InterruptedException {

@@ -76,7 +76,8 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
       document.findings().say("These are the " + MAX_ROWS + " largest of them.");
     }
     if (tests > 0 && learnedRecording) {
-      document.note("These are effects in the network. No recorded trials have checked them, so even their signs may be wrong in the brain.");
+      document
+          .note("These are effects in the network. No recorded trials have checked them, so even their signs may be wrong in the brain.");
     }
     Warning.notes(warnings).forEach(document::note);
     if (tests > 0) {
@@ -96,7 +97,7 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
         ? "no spike count of another unit has changed"
         : Words.format("the median standard error is %.2g Hz where spike counts have changed", Quantiles.of(errorsHz).median());
     document.note(
-        "An effect that does not stand out may still be there. With %d pairs of trials of each condition, %s; more trials find smaller effects."
+        "An effect that does not stand out may still be there. With %d pairs in each condition, %s; more trials find more."
             .formatted(screen.trials(), noise));
     if (screen.measured() == TimeBins.Period.AFTER) {
       document.note("The perturbations end within the stimulus, so these are the mean changes after the stimulus.");

@@ -59,8 +59,9 @@ public final class ScreenJob {
     ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
     StoredNetwork network = StoredNetwork.in(directory);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(network.config()).allNeurons());
-    int screened = new ChoosableNeurons(neurons, network.config().population()).matching(choice.change().option(), choice.change().condition())
-        .cardinality();
+    int screened =
+        new ChoosableNeurons(neurons, network.config().population()).matching(choice.change().option(), choice.change().condition())
+            .cardinality();
     Backend backend = PerturbJob.backend(directory, request.trials * (1L + screened), reporter);
     PerturbationOptions options = PerturbJob.options(request, directory, reporter);
     ScreenResults screen = HardwareChoice.run(

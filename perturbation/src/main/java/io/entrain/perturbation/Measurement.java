@@ -119,7 +119,8 @@ final class Measurement {
     draws.clear();
     Map<String, int[]> sessions = units.select(network.attributes()).groups(SessionPart.COLUMN);
     return new PerturbationResults(
-        perturbation.choice(), NeuronSet.of(perturbation.neurons(), reference.get().ratesHz(), units), perturbation.cut(), cutSynapses, controls,
+        perturbation.choice(), NeuronSet.of(perturbation.neurons(), reference.get().ratesHz(), units), perturbation.cut(), cutSynapses,
+        controls,
         trials, network.intact().weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()),
         tasks, perturbation.groups(network.attributes(), units, pairs, sessions, network.paths()), sessions, recovery,
         reference.get().timeJump(changed), perturbation.whyUntrained(network.experiment()), units.count());

@@ -44,7 +44,9 @@ public final class PerturbationRunner {
     network = new PerturbedNetwork(opened, options, progress);
     IntracellularRecorder.Choice sampled = options.intracellular();
     intracellular =
-        sampled == null ? null : new IntracellularRecorder(network.config(), sampled, options.trials(), network.experiment().tasks().size());
+        sampled == null
+            ? null
+            : new IntracellularRecorder(network.config(), sampled, options.trials(), network.experiment().tasks().size());
   }
 
   /** The network without any perturbation. */

@@ -129,7 +129,8 @@ final class PerturbedNetwork {
       }
     }
     // The standard errors of effects need independent trials, so they are not antithetic.
-    TrialBatch batch = new TrialBatch(TestRunner.stream(options.seed()), false, sets.stream().map(PerturbedNetwork::setting).toList(), trials);
+    TrialBatch batch =
+        new TrialBatch(TestRunner.stream(options.seed()), false, sets.stream().map(PerturbedNetwork::setting).toList(), trials);
     List<List<TrialResponse>> responses = new ArrayList<>();
     network.run(batch, (index, simulated) -> {
       TrialBatch.Trial trial = trials.get(index);

@@ -109,8 +109,10 @@ public final class ScreenRunner {
         IntStream.range(0, units).mapToObj(unit -> Estimate.average(changes.stream().map(task -> task.of(unit)).toList())).toList();
     Lazy<BitSet> reached = new Lazy<>(() -> network.paths().reachedFrom(only(neuron)));
     BitSet unreached = BitSets.of(
-        IntStream.range(0, units).filter(unit -> differences.stream().allMatch(task -> task.squares()[unit] == 0) && !reached.get().get(unit)));
-    double[] pValues = Vectors.of(units, unit -> unit == neuron || unreached.get(unit) ? Double.NaN : CountDifferences.pValue(differences, unit));
+        IntStream.range(0, units)
+            .filter(unit -> differences.stream().allMatch(task -> task.squares()[unit] == 0) && !reached.get().get(unit)));
+    double[] pValues =
+        Vectors.of(units, unit -> unit == neuron || unreached.get(unit) ? Double.NaN : CountDifferences.pValue(differences, unit));
     int[] others = PlannedPerturbation.others(only(neuron), network.units());
     Estimate othersHz = Estimate.average(tasks.stream().map(task -> task.counts(others).changeHz(from, to)).toList());
     return new Row(neuron, new RateChange(Estimate.means(meansHz), Estimate.errors(meansHz)), pValues, unreached, othersHz);

@@ -208,12 +208,14 @@ class PerturbationRunnerTest {
     new SmallExperiment(directory, "K = 0, sig = 0.05, X_bale = 0.8, stim_on = 0 ms, stimulus.args.sig = 1, wpee = 30, tau_plas = 200 ms");
     LocalExperiment.open(directory).init(new InitOptions(2, null, 2), ProgressListener.NONE);
     List<PerturbationChoice> choices =
-        List.of(new PerturbationChoice("", new Change.Silence("10%"), 0.0, 5.0), new PerturbationChoice("", new Change.Silence("1"), 0.0, 5.0));
+        List.of(
+            new PerturbationChoice("", new Change.Silence("10%"), 0.0, 5.0), new PerturbationChoice("", new Change.Silence("1"), 0.0, 5.0));
     List<Long> totals = new ArrayList<>();
     List<PerturbationResults> results = new ArrayList<>();
 
     new PerturbationRunner(
-        LocalExperiment.open(directory), new PerturbationOptions(10, 1, null, 2, null, null, null, null), (_, _, total) -> totals.add(total))
+        LocalExperiment.open(directory), new PerturbationOptions(10, 1, null, 2, null, null, null, null),
+        (_, _, total) -> totals.add(total))
         .run(choices, (tested, _) -> results.add(tested));
 
     assertThat(results.getFirst().recovery().draws()).hasSize(8);

@@ -43,7 +43,8 @@ class SignificanceTest {
     };
     List<TrialResponse> alone = Stream.generate(trial).limit(pairs).toList();
     TimeBins bins = new TimeBins(1, new int[] {0, 100}, 0, 1);
-    return Stream.generate(() -> new TrialPairs(bins, alone, Stream.generate(trial).limit(pairs).toList(), true).differences(0, 1)).limit(rows)
+    return Stream.generate(() -> new TrialPairs(bins, alone, Stream.generate(trial).limit(pairs).toList(), true).differences(0, 1))
+        .limit(rows)
         .toList();
   }
 
@@ -55,7 +56,8 @@ class SignificanceTest {
 
     assertThat(rows.stream().map(CountDifferences::rateChange).flatMap(row -> IntStream.range(0, 200).mapToObj(row::of)))
         .filteredOn(Estimate::isBeyondErrors).hasSizeGreaterThan(30);
-    assertThat(Stream.of(Significance.qValues(pValues)).flatMapToDouble(Arrays::stream)).allMatch(q -> q > ScreenResults.FALSE_DISCOVERY_RATE);
+    assertThat(Stream.of(Significance.qValues(pValues)).flatMapToDouble(Arrays::stream))
+        .allMatch(q -> q > ScreenResults.FALSE_DISCOVERY_RATE);
   }
 
   @ParameterizedTest

@@ -205,7 +205,8 @@ public final class PerturbRequest extends Submittable {
     } else if (controls > 0) {
       throw new ConfigException("`controls`: cannot be combined with `each`; the other neurons of a screen are the controls of each one");
     } else if (spikes != null || intracellular.record != null) {
-      throw new ConfigException("`spikes`, `record`: cannot be combined with `each`, which keeps no trials; perturb a single neuron for them");
+      throw new ConfigException(
+          "`spikes`, `record`: cannot be combined with `each`, which keeps no trials; perturb a single neuron for them");
     } else if (recording != null) {
       throw new ConfigException("`recording`: cannot be combined with `each`, because a screen gives no ranges in the brain");
     }

@@ -33,7 +33,8 @@ final class HeatMap {
 
   /** Fills the axes of a panel with its heat map, if it has one. */
   static void draw(Panel panel, Graphics2D canvas, Rectangle2D axes) {
-    panel.series().stream().filter(series -> series.cells().length > 0).forEach(series -> draw(series.cells(), series.kind(), canvas, axes));
+    panel.series().stream().filter(series -> series.cells().length > 0)
+        .forEach(series -> draw(series.cells(), series.kind(), canvas, axes));
   }
 
   /** Fills an area of a legend with all colours of a kind of map. */
@@ -44,7 +45,8 @@ final class HeatMap {
 
   /** {@code cells}: [row][column] from the top left. NaN stays white. */
   private static void draw(double[][] cells, Series.Kind kind, Graphics2D canvas, Rectangle2D area) {
-    BufferedImage image = image(cells, kind == Series.Kind.SIGNED_MAP ? value -> between(SIGNED_COLOURS, (value + 1) / 2) : HeatMap::colour);
+    BufferedImage image =
+        image(cells, kind == Series.Kind.SIGNED_MAP ? value -> between(SIGNED_COLOURS, (value + 1) / 2) : HeatMap::colour);
     AffineTransform place = AffineTransform.getTranslateInstance(area.getX(), area.getY());
     place.scale(area.getWidth() / image.getWidth(), area.getHeight() / image.getHeight());
     canvas.drawImage(image, place, null);

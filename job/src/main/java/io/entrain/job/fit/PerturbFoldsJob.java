@@ -49,7 +49,7 @@ public final class PerturbFoldsJob {
    * @param effects for each perturbation in the order of the request, those on each group of neurons
    * @param recovery for each perturbation after which it is defined in all fits
    * @param agreement for each perturbation that leaves enough units unperturbed
-   * @param files the table of the scan, if it is one, and that of each single perturbation; the other results are in the directories of the fits
+   * @param files the table of the scan, if it is one, and that of each single perturbation; the fits have the other results
    */
   public record Result(
       List<FoldEffects> effects, List<Recoveries> recovery, List<UnitAgreement> agreement, List<Path> files, List<Warning> warnings,

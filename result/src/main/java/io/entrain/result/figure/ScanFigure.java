@@ -68,7 +68,8 @@ public final class ScanFigure {
     if (doubted) {
       captions.add("Recorded trials speak against some of these effects; see the verdicts.");
     }
-    return Figure.of(name, "scan " + name, description, Grid.paged(Math.min(MAX_COLUMNS, panels.size()), MAX_ROWS, ROW_PT, List.of(), panels))
+    return Figure
+        .of(name, "scan " + name, description, Grid.paged(Math.min(MAX_COLUMNS, panels.size()), MAX_ROWS, ROW_PT, List.of(), panels))
         .withCaptions(captions);
   }
 

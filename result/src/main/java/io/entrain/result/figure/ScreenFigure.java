@@ -69,7 +69,8 @@ public final class ScreenFigure {
     String scale = sizesHz.length == 0 ? "" : Words.format("change from %.2f Hz (blue) to %+.2f Hz (red)", -limitHz, limitHz);
     Axis x = Axis.of("affected neuron", 0.5, screen.units() + 0.5).withWholeTicks();
     return new Panel(
-        sizesHz.length == 0 && screen.tests() > 0 ? "no effect stands out" : "", x, perturbed(screen), List.of(Series.signedMap(scale, cells)));
+        sizesHz.length == 0 && screen.tests() > 0 ? "no effect stands out" : "", x, perturbed(screen),
+        List.of(Series.signedMap(scale, cells)));
   }
 
   /** The cell of a row or a column, of which there are so many. */

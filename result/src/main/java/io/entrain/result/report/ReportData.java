@@ -69,7 +69,8 @@ public final class ReportData {
           "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
               + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
               + Pattern.quote(ShardTimesFile.NAME) + "|" + PerturbationResultsFile.FOLDER + ".+(\\.json|"
-              + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")|(" + ResultFiles.SCANS + "|" + ResultFiles.SCREENS + ").[^.].*\\.h5");
+              + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")|(" + ResultFiles.SCANS + "|" + ResultFiles.SCREENS
+              + ").[^.].*\\.h5");
 
   private final String program;
   private final ShownEvents events = new ShownEvents();

@@ -113,7 +113,8 @@ record StudySection(Path directory, List<FoldScore> scores) {
 
   private static void addGroupEffects(AttributeTable table, String title, ObjectNode json) {
     table.groups("group").forEach(
-        (group, rows) -> describe(table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
+        (group, rows) -> describe(
+            table.select(rows), json.withArrayProperty("effects").addObject().put("title", title).put("group", group)));
   }
 
   /** Adds the effect on a group, from its rows in the table of all fits. */
