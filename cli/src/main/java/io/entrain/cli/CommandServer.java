@@ -7,8 +7,6 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
 import io.entrain.job.PerturbJob;
-import io.entrain.job.ScreenJob;
-import io.entrain.perturbation.BatchFolder;
 import io.entrain.training.TrainingListener;
 import io.entrain.training.metrics.TestResultsFile;
 import java.io.BufferedInputStream;
@@ -149,12 +147,7 @@ final class CommandServer {
     if (name.equals(TestResultsFile.NAME)) {
       return HeldResults.Name.resultsIn(folder);
     }
-    String stem = name.replaceFirst("\\.h5$", "");
-    return switch (BatchFolder.of(file).orElse(null)) {
-      case SCANS -> HeldResults.Name.of(file);
-      case SCREENS -> ScreenJob.heldName(Directories.of(folder), stem);
-      case null -> PerturbJob.heldName(Directories.of(folder), stem);
-    };
+    return PerturbJob.heldName(file);
   }
 
   private int release() {

@@ -4,8 +4,10 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
+import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationNames;
 import io.entrain.perturbation.PerturbationOptions;
@@ -140,8 +142,19 @@ public final class PerturbJob {
         .reading(Stream.of(request.perturbations, request.recording, request.drivePattern).filter(Objects::nonNull).toList());
   }
 
+  /** What a call holds to read the perturbation, the scan or the screen with this main file. */
+  public static Name heldName(Path file) {
+    Path folder = Directories.of(Directories.of(file));
+    String name = String.valueOf(file.getFileName()).replaceFirst("\\.h5$", "");
+    return switch (BatchFolder.of(file).orElse(null)) {
+      case SCANS -> Name.of(file);
+      case SCREENS -> ScreenJob.heldName(folder, name);
+      case null -> heldName(folder, name);
+    };
+  }
+
   /** What a call holds to have the files of a perturbation to itself. */
-  public static Name heldName(Path folder, String perturbation) {
+  static Name heldName(Path folder, String perturbation) {
     return Name.of(folder.resolve(PerturbationResultsFile.FOLDER).resolve(PerturbationNames.stem(perturbation)));
   }
 

@@ -44,7 +44,7 @@ public final class ScreenJob {
   }
 
   /** What a call holds to have the files of a screen to itself. */
-  public static Name heldName(Path folder, String screen) {
+  static Name heldName(Path folder, String screen) {
     return Name.of(BatchFolder.SCREENS.in(folder).resolve(PerturbationNames.stem(screen)));
   }
 
