@@ -3,6 +3,7 @@ package io.entrain.cell;
 
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import java.util.List;
@@ -29,6 +30,13 @@ public interface FloatCells {
    * @return {@code count} plus the number in this block; {@link #reset} must be called for all before the next step
    */
   int advance(FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count);
+
+  /** Adds noise to the potentials of a block, and then simulates its step. Cells may do both in one pass. */
+  default int advance(
+      FloatVoltageNoise noise, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
+    noise.addTo(potentials(), block);
+    return advance(currents, block, external, step, fired, count);
+  }
 
   /** Resets the first {@code count} neurons in {@code fired}, which fired in {@code step}, and starts their refractory period. */
   void reset(int step, int[] fired, int count);

@@ -4,6 +4,7 @@ package io.entrain.cell;
 import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import java.util.Arrays;
@@ -62,6 +63,12 @@ final class FloatLifCells implements FloatCells {
   @Override
   public int advance(FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
     return kernel.advance(this, currents, block, external, step, fired, count);
+  }
+
+  @Override
+  public int advance(
+      FloatVoltageNoise noise, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count) {
+    return kernel.advance(this, noise, currents, block, external, step, fired, count);
   }
 
   @Override

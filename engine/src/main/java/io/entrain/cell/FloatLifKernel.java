@@ -4,6 +4,7 @@ package io.entrain.cell;
 import io.entrain.engine.linalg.VectorSupport;
 import io.entrain.engine.synapse.FloatCurrentKernel;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 
 /**
@@ -18,6 +19,14 @@ sealed interface FloatLifKernel permits FloatScalarLifKernel, FloatVectorLifKern
   /** See {@link FloatCells#advance}. The potentials of {@code cells} are modified. */
   int advance(
       FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, int[] fired, int count);
+
+  /** Adds noise to the potentials before the step. */
+  default int advance(
+      FloatLifCells cells, FloatVoltageNoise noise, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step,
+      int[] fired, int count) {
+    noise.addTo(cells.v, block);
+    return advance(cells, currents, block, external, step, fired, count);
+  }
 
   /** Returns the fastest implementation that is available. */
   static FloatLifKernel create() {

@@ -5,6 +5,7 @@ import io.entrain.engine.linalg.FloatLanes;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
 import io.entrain.engine.synapse.FloatVectorCurrentKernel;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorMask;
@@ -43,6 +44,18 @@ final class FloatVectorLifKernel implements FloatLifKernel {
     return above.list(block, fired, count);
   }
 
+  @Override
+  public int advance(
+      FloatLifCells cells, FloatVoltageNoise noise, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step,
+      int[] fired, int count) {
+    if (!cells.uniform || !currents.uniform || currents.noisy || currents.balanced) {
+      return FloatLifKernel.super.advance(cells, noise, currents, block, external, step, fired, count);
+    }
+    above.begin(block);
+    advanceUniformWithNoise(cells, noise, currents, block, external, step, above);
+    return above.list(block, fired, count);
+  }
+
   /** Currents and potentials of neurons with the same constants. */
   private static void advanceUniform(
       FloatLifCells cells, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step, FloatFiredLanes above) {
@@ -65,7 +78,7 @@ final class FloatVectorLifKernel implements FloatLifKernel {
       int i = begin + group * SPECIES.length();
       FloatVector input = load(external, i)
           .add(FloatVectorCurrentKernel.advance(ue, inE, i, leakE, gainE).add(FloatVectorCurrentKernel.advance(up, inP, i, leakP, gainP)));
-      above.add(group, move(potential, i, input, gain, load(refractoryUntil, i), now, threshold));
+      above.add(group, move(load(potential, i), potential, i, input, gain, load(refractoryUntil, i), now, threshold));
     }
   }
 
@@ -86,7 +99,33 @@ final class FloatVectorLifKernel implements FloatLifKernel {
     for (int group = 0; group < groups; group++) {
       int i = begin + group * SPECIES.length();
       FloatVector input = load(external, i).add(FloatVectorCurrentKernel.advance(up, inP, i, leak, chargeGain));
-      above.add(group, move(potential, i, input, gain, load(refractoryUntil, i), now, threshold));
+      above.add(group, move(load(potential, i), potential, i, input, gain, load(refractoryUntil, i), now, threshold));
+    }
+  }
+
+  /** Noise, plastic currents and potentials in one pass, which is the whole step of a fitted network. */
+  private static void advanceUniformWithNoise(
+      FloatLifCells cells, FloatVoltageNoise noise, FloatSynapticCurrents currents, NeuronBlock block, float[] external, int step,
+      FloatFiredLanes above) {
+    int begin = BEGIN + block.from();
+    int groups = block.size() / SPECIES.length();
+    float[] up = currents.up;
+    float[] inP = currents.inP[currents.slot(step)];
+    float[] potential = cells.v;
+    float[] refractoryUntil = cells.refractoryUntil;
+    float[] amplitude = noise.amplitude;
+    float[] numbers = noise.numbers;
+    int first = noise.first;
+    FloatVector leak = FloatVector.broadcast(SPECIES, currents.leakP[BEGIN]);
+    FloatVector chargeGain = FloatVector.broadcast(SPECIES, currents.gainP[BEGIN]);
+    FloatVector gain = FloatVector.broadcast(SPECIES, cells.gain[BEGIN]);
+    FloatVector threshold = FloatVector.broadcast(SPECIES, cells.threshold[BEGIN]);
+    FloatVector now = FloatVector.broadcast(SPECIES, (float) step);
+    for (int group = 0; group < groups; group++) {
+      int i = begin + group * SPECIES.length();
+      FloatVector v = load(amplitude, i).fma(load(numbers, first + group * SPECIES.length()), load(potential, i));
+      FloatVector input = load(external, i).add(FloatVectorCurrentKernel.advance(up, inP, i, leak, chargeGain));
+      above.add(group, move(v, potential, i, input, gain, load(refractoryUntil, i), now, threshold));
     }
   }
 
@@ -100,14 +139,15 @@ final class FloatVectorLifKernel implements FloatLifKernel {
     FloatVector now = FloatVector.broadcast(SPECIES, (float) step);
     for (int group = 0; group < groups; group++) {
       int i = begin + group * SPECIES.length();
-      above.add(group, move(potential, i, load(input, i), load(gain, i), load(refractoryUntil, i), now, load(threshold, i)));
+      FloatVector v = load(potential, i);
+      above.add(group, move(v, potential, i, load(input, i), load(gain, i), load(refractoryUntil, i), now, load(threshold, i)));
     }
   }
 
-  /** Moves the potentials of neurons that are not refractory towards the input. Returns a bit for each neuron above threshold. */
+  /** Stores the potentials v, moved towards the input unless a neuron is refractory. Returns a bit for each neuron above threshold. */
   private static long move(
-      float[] potential, int i, FloatVector input, FloatVector gain, FloatVector refractoryUntil, FloatVector now, FloatVector threshold) {
-    FloatVector v = load(potential, i);
+      FloatVector v, float[] potential, int i, FloatVector input, FloatVector gain, FloatVector refractoryUntil, FloatVector now,
+      FloatVector threshold) {
     FloatVector moved = gain.fma(input.sub(v), v);
     VectorMask<Float> active = refractoryUntil.compare(VectorOperators.LT, now);
     v.blend(moved, active).intoArray(potential, i);

@@ -57,7 +57,7 @@ final class RegularSpikes implements InputFiring {
     RealArray ratesHz = rates.rows()[row].ratesHz();
     for (int i = 0; i < active.length; i++) {
       double increment = ratesHz.get(i) * time.dtMs() / 1000;
-      increments[i] = increment > 0 ? Math.min(increment, 1) : 0;
+      increments[i] = increment > 1 ? 1 : increment > 0 ? increment : 0;
     }
   }
 
@@ -65,11 +65,11 @@ final class RegularSpikes implements InputFiring {
     int count = 0;
     for (int i = 0; i < active.length; i++) {
       int neuron = active[i];
-      phases[neuron] += increments[i];
-      if (phases[neuron] >= 1) {
-        phases[neuron]--;
-        firing[count++] = neuron;
-      }
+      double phase = phases[neuron] + increments[i];
+      int spikes = Math.min((int) phase, 1); // a processor would mispredict a branch
+      phases[neuron] = phase - spikes;
+      firing[count] = neuron;
+      count += spikes;
     }
     return count;
   }

@@ -29,8 +29,9 @@ public final class TargetCorrelation {
       Vectors.addScaled(means, widened(values, row), 1);
     }
     divide(means, rows.length);
+    double[] unused = new double[neurons];
     for (RealArray values : rows) {
-      addProducts(widened(values, row), means, row, means, variances);
+      addProducts(widened(values, row), means, row, variances, unused);
     }
     for (int i = 0; i < neurons; i++) {
       int same = 0;
@@ -59,14 +60,19 @@ public final class TargetCorrelation {
     double[] correlations = new double[neurons];
     double[] buffer = new double[neurons];
     for (int row = 0; row < averages.length; row++) {
-      addProducts(averages[row], ownMeans, averages[row], ownMeans, ownVariances);
-      addProducts(averages[row], ownMeans, widened(targets.rows()[row], buffer), means, correlations);
+      addProducts(averages[row], ownMeans, widened(targets.rows()[row], buffer), ownVariances, correlations);
     }
+    normalise(correlations, ownVariances);
     for (int i = 0; i < neurons; i++) {
-      correlations[i] =
-          isConstant(averages, i) ? Double.NaN : Math.clamp(correlations[i] / Math.sqrt(ownVariances[i] * variances[i]), -1.0, 1.0);
+      correlations[i] = isConstant(averages, i) ? Double.NaN : correlations[i];
     }
     return correlations;
+  }
+
+  private void normalise(double[] covariances, double[] ownVariances) {
+    for (int i = 0; i < covariances.length; i++) {
+      covariances[i] = Math.min(1.0, Math.max(covariances[i] / Math.sqrt(ownVariances[i] * variances[i]), -1.0));
+    }
   }
 
   private static boolean isConstant(double[][] rows, int column) {
@@ -84,9 +90,13 @@ public final class TargetCorrelation {
     }
   }
 
-  private static void addProducts(double[] x, double[] meansOfX, double[] y, double[] meansOfY, double[] sums) {
-    for (int i = 0; i < sums.length; i++) {
-      sums[i] += (x[i] - meansOfX[i]) * (y[i] - meansOfY[i]);
+  /** Adds the squared deviations of a row from its means, and their products with the deviations of a row of the targets. */
+  private void addProducts(double[] row, double[] ownMeans, double[] wanted, double[] squares, double[] products) {
+    double[] wantedMeans = means;
+    for (int i = 0; i < squares.length; i++) {
+      double deviation = row[i] - ownMeans[i];
+      squares[i] += deviation * deviation;
+      products[i] += deviation * (wanted[i] - wantedMeans[i]);
     }
   }
 

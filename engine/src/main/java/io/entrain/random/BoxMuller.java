@@ -11,6 +11,8 @@ final class BoxMuller {
   static final double HALF_PI = 1.5707963267948966;
   static final double SQRT_HALF = 0.7071067811865476;
 
+  private static final int SIGN_BIT = 63;
+
   private BoxMuller() {}
 
   /**
@@ -27,13 +29,12 @@ final class BoxMuller {
       double quarterTurns = bits[i + 1] * (4 * TWO_TO_MINUS_32);
       double quadrant = Math.rint(quarterTurns);
       double angle = (quarterTurns - quadrant) * HALF_PI;
-      double sine = sin(angle);
-      double cosine = cos(angle);
-      int turn = (int) quadrant & 3;
-      double x = (turn & 1) == 0 ? cosine : sine;
-      double y = (turn & 1) == 0 ? sine : cosine;
-      out[i] = radius * (turn == 1 || turn == 2 ? -x : x);
-      out[i + 1] = radius * (turn >= 2 ? -y : y);
+      long sine = Double.doubleToRawLongBits(sin(angle));
+      long cosine = Double.doubleToRawLongBits(cos(angle));
+      long turn = (int) quadrant & 3;
+      long exchange = (sine ^ cosine) & -(turn & 1); // odd quadrants exchange both; a processor would mispredict a branch
+      out[i] = radius * Double.longBitsToDouble(cosine ^ exchange ^ ((turn ^ turn >>> 1) << SIGN_BIT));
+      out[i + 1] = radius * Double.longBitsToDouble(sine ^ exchange ^ (turn >>> 1 << SIGN_BIT));
     }
   }
 
@@ -41,10 +42,10 @@ final class BoxMuller {
   static double ln(double x) {
     long bits = Double.doubleToRawLongBits(x);
     int exponent = (int) (bits >>> 52) - 1022;
-    double mantissa = Double.longBitsToDouble((bits & 0x000FFFFFFFFFFFFFL) | 0x3FE0000000000000L);
-    boolean low = mantissa < SQRT_HALF;
-    double m = low ? 2 * mantissa : mantissa;
-    int e = low ? exponent - 1 : exponent;
+    long mantissa = (bits & 0x000FFFFFFFFFFFFFL) | 0x3FE0000000000000L;
+    long low = (mantissa - Double.doubleToRawLongBits(SQRT_HALF)) >>> SIGN_BIT; // 1 if the mantissa is doubled
+    double m = Double.longBitsToDouble(mantissa + (low << 52));
+    int e = exponent - (int) low;
     double s = (m - 1) / (m + 1);
     double z = s * s;
     double series = 1.0 / 15;

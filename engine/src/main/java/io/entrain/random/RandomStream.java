@@ -43,13 +43,16 @@ public final class RandomStream {
 
   /** Returns the first normal number of the {@link #sequence} of each of the neurons {@code from .. to-1}. */
   public double[] firstNormals(int from, int to, int trial) {
-    double[] normals = new double[to - from];
-    int[] words = new int[NormalKernel.NUMBERS];
-    double[] pair = new double[2];
-    for (int i = 0; i < normals.length; i++) {
-      block(0, from + i, trial, 0, words, 0);
-      BoxMuller.transform(words, 2, pair);
-      normals[i] = pair[0];
+    int count = to - from;
+    int[] words = new int[2 * count + 2];
+    for (int i = 0; i < count; i++) {
+      block(0, from + i, trial, 0, words, 2 * i); // the next block replaces the two words that are not needed
+    }
+    double[] pairs = new double[2 * count];
+    BoxMuller.transform(words, pairs.length, pairs);
+    double[] normals = new double[count];
+    for (int i = 0; i < count; i++) {
+      normals[i] = pairs[2 * i];
     }
     return normals;
   }

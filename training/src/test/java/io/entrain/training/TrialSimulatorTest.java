@@ -39,10 +39,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A noisy network of 100 neurons with 5 feed-forward neurons, whose trials have 2400 steps. */
+/** A noisy network of 100 neurons with 5 feed-forward neurons, whose trials have 480 steps. */
 class TrialSimulatorTest {
   private static final int NEURONS = 100;
-  private static final Probes.Sampling SAMPLING = new Probes.Sampling(List.of(Probes.Quantity.values()), new int[] {70, 3, 99}, 401, 7, 50);
+  private static final Probes.Sampling SAMPLING = new Probes.Sampling(List.of(Probes.Quantity.values()), new int[] {70, 3, 99}, 81, 7, 50);
   private static final Probes EVERYTHING = Probes.SPIKES.withInputSpikes().withSums().withAverages(new int[] {90, 2})
       .withCorrelations(new int[][] {{0, 1, 2, 3}, {4}, {}}).with(SAMPLING);
 
@@ -50,7 +50,7 @@ class TrialSimulatorTest {
 
   @BeforeAll
   static void initialise(@TempDir Path directory) throws IOException {
-    new SmallExperiment(directory, "sig = 0.2, LX = 5, wpX = 2, lead_in = 10 ms, synaptic_delay = 0.3 ms").init();
+    new SmallExperiment(directory, "dt = 0.5 ms, refrac = 0.5 ms, synaptic_delay = 1.5 ms, sig = 0.2, LX = 5, wpX = 2, lead_in = 10 ms").init();
     experiment = Experiment.read(ExperimentDirectory.open(directory));
   }
 
@@ -77,7 +77,7 @@ class TrialSimulatorTest {
   private static TrialBatch.Setting silencing(int first, int... neurons) {
     BitSet silenced = new BitSet();
     IntStream.of(neurons).forEach(silenced::set);
-    return new TrialBatch.Setting(new NeuronPerturbation(first, 2000, new double[NEURONS], silenced), List.of(), EVERYTHING);
+    return new TrialBatch.Setting(new NeuronPerturbation(first, 400, new double[NEURONS], silenced), List.of(), EVERYTHING);
   }
 
   @ParameterizedTest
@@ -108,13 +108,13 @@ class TrialSimulatorTest {
     assertThat(trial.samples().getFirst().get(49 * 3 + 1)).isEqualTo(potentials[3]).isNotZero();
   }
 
-  /** Twins share their lead-in, which ends with step 400, unless they are perturbed or sampled in it. */
+  /** Twins share their lead-in, which ends with step 80, unless they are perturbed or sampled in it. */
   @Test
   void shouldGiveTwinsTheRecordsThatEachHasAlone() {
-    Probes sampledEarly = EVERYTHING.with(new Probes.Sampling(SAMPLING.quantities(), SAMPLING.neurons(), 400, 1, 2));
+    Probes sampledEarly = EVERYTHING.with(new Probes.Sampling(SAMPLING.quantities(), SAMPLING.neurons(), 80, 1, 2));
     List<TrialBatch.Setting> settings = List.of(
-        silencing(400, IntStream.range(0, 105).toArray()), silencing(401, 60, 61, 101), TrialBatch.Setting.unchanged(EVERYTHING),
-        TrialBatch.Setting.unchanged(sampledEarly), silencing(200, IntStream.range(0, 50).toArray()));
+        silencing(80, IntStream.range(0, 105).toArray()), silencing(81, 60, 61, 101), TrialBatch.Setting.unchanged(EVERYTHING),
+        TrialBatch.Setting.unchanged(sampledEarly), silencing(40, IntStream.range(0, 50).toArray()));
     List<TrialBatch.Trial> trials = IntStream.range(0, 10).mapToObj(index -> new TrialBatch.Trial(index % 2, 0, index / 2)).toList();
 
     Run together = run(simulator(1, 1), new TrialBatch("test", false, settings, trials));
@@ -154,7 +154,7 @@ class TrialSimulatorTest {
   void shouldTakeTrialsWithOtherInputRatesForNoTwins() {
     SparseRates halved = SparseRates.mixture(List.of(experiment.tasks().getFirst().feedForwardRates()), 0.5);
     List<TrialBatch.Setting> settings =
-        List.of(TrialBatch.Setting.unchanged(EVERYTHING), new TrialBatch.Setting(null, List.of(halved), EVERYTHING), silencing(900, 1));
+        List.of(TrialBatch.Setting.unchanged(EVERYTHING), new TrialBatch.Setting(null, List.of(halved), EVERYTHING), silencing(180, 1));
     List<TrialBatch.Trial> trials = IntStream.range(0, 3).mapToObj(setting -> new TrialBatch.Trial(0, 0, setting)).toList();
 
     assertThat(new TrialBatch("test", false, settings, trials).probed(experiment)).map(ProbedTrial::twins)
@@ -169,8 +169,8 @@ class TrialSimulatorTest {
     SimulatedSpikes others = run(simulator(1, 1), batch(1).with(silencing(1, fired))).trials.getFirst().inputSpikes();
 
     assertThat(others.neurons()).isNotEmpty();
-    assertThat(Arrays.copyOf(others.neurons(), others.firstAfter(2000)))
-        .isEqualTo(Arrays.stream(all.neurons(), 0, all.firstAfter(2000)).filter(neuron -> neuron != fired).toArray());
+    assertThat(Arrays.copyOf(others.neurons(), others.firstAfter(400)))
+        .isEqualTo(Arrays.stream(all.neurons(), 0, all.firstAfter(400)).filter(neuron -> neuron != fired).toArray());
   }
 
   @Test

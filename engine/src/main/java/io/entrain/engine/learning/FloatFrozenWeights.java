@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * A copy of the plastic weights for trials without learning. The weights from a neuron follow each other in memory, in segments of 16
- * consecutive postsynaptic neurons, and segments that are all zero are left out. The charges have the same bits as without the copy.
+ * consecutive postsynaptic neurons, and segments that are all zero are left out, unless they are few. Complete rows are
+ * delivered four at a time. The charges have the same bits as without the copy.
  */
 final class FloatFrozenWeights {
   private static final int LANES = LaneLayout.LANES;
@@ -18,6 +19,9 @@ final class FloatFrozenWeights {
   /** Estimates of the memory of a network do not count the copy, so it must be small. */
   private static final long MAX_BYTES = 32 << 20;
 
+  /** A row with this fraction of all segments gets the others, too. */
+  private static final double COMPLETED_FRACTION = 0.75;
+
   /** The segments of presynaptic neuron j are those from {@code begin[j]} to {@code begin[j + 1] - 1}. */
   private final int[] begin;
 
@@ -25,13 +29,19 @@ final class FloatFrozenWeights {
   private int[] targets;
   private int[] offsets;
 
+
+  /** A row of zeros, followed by the segments. */
   private float[] weights;
 
-  private FloatFrozenWeights(int presynaptic) {
+  /** The number of segments of a complete row. */
+  private final int complete;
+
+  private FloatFrozenWeights(int presynaptic, int neurons) {
+    complete = neurons / LANES;
     begin = new int[presynaptic + 1];
     targets = new int[0];
     offsets = new int[0];
-    weights = new float[BEGIN];
+    weights = new float[BEGIN + neurons];
   }
 
   /**
@@ -42,7 +52,7 @@ final class FloatFrozenWeights {
     if (synapses.rows.target.length == 0 || synapses.haveLimits() || synapses.bytes() > MAX_BYTES) {
       return Optional.empty();
     }
-    FloatFrozenWeights copy = new FloatFrozenWeights(synapses.presynaptic());
+    FloatFrozenWeights copy = new FloatFrozenWeights(synapses.presynaptic(), synapses.layout().range().paddedSize());
     int maxSegments = 2 * synapses.weights().length / LANES; // a group of 16 neighbours can lie in two segments
     Row row = new Row(synapses);
     for (int source = 0; source < synapses.presynaptic(); source++) {
@@ -56,16 +66,19 @@ final class FloatFrozenWeights {
   }
 
   private void moveFrom(Row row, int source) {
+    if (row.segments.cardinality() >= COMPLETED_FRACTION * complete) {
+      row.segments.set(0, complete);
+    }
     int next = begin[source];
     int needed = next + row.segments.cardinality();
     if (needed > targets.length) {
       targets = Arrays.copyOf(targets, needed + needed / 4);
       offsets = Arrays.copyOf(offsets, targets.length);
-      weights = Arrays.copyOf(weights, BEGIN + targets.length * LANES);
+      weights = Arrays.copyOf(weights, BEGIN + (complete + targets.length) * LANES);
     }
     for (int segment = row.segments.nextSetBit(0); segment >= 0; segment = row.segments.nextSetBit(segment + 1)) {
       targets[next] = BEGIN + segment * LANES;
-      offsets[next] = BEGIN + next * LANES;
+      offsets[next] = BEGIN + (complete + next) * LANES;
       System.arraycopy(row.weights, segment * LANES, weights, offsets[next++], LANES);
       Arrays.fill(row.weights, segment * LANES, (segment + 1) * LANES, 0);
     }
@@ -73,11 +86,32 @@ final class FloatFrozenWeights {
     begin[source + 1] = next;
   }
 
-  /** Adds the charge of the spikes to an array in the layout of {@link FloatNeuronArrays}. */
-  void deliver(SpikeList spikes, FloatWeightKernel kernel, float[] charge) {
+  /** Adds the charge of the spikes to an array in the layout of {@link FloatNeuronArrays}. {@code rows}: room for four indices. */
+  void deliver(SpikeList spikes, FloatWeightKernel kernel, float[] charge, int[] rows) {
+    int count = 0;
     for (int i = 0; i < spikes.size(); i++) {
-      kernel.addSegments(weights, offsets, begin[spikes.neuron(i)], begin[spikes.neuron(i) + 1], charge, targets);
+      int first = begin[spikes.neuron(i)];
+      int end = begin[spikes.neuron(i) + 1];
+      if (end - first == complete) {
+        rows[count++] = BEGIN + (complete + first) * LANES;
+        count = count == rows.length ? addRows(rows, count, kernel, charge) : count;
+      } else if (first < end) {
+        count = addRows(rows, count, kernel, charge);
+        kernel.addSegments(weights, offsets, first, end, charge, targets);
+      }
     }
+    addRows(rows, count, kernel, charge);
+  }
+
+  /** Adds the first {@code count} rows, and returns the number of those that are left, which is 0. */
+  private int addRows(int[] rows, int count, FloatWeightKernel kernel, float[] charge) {
+    if (count > 0) {
+      for (int i = 1; i < rows.length; i++) {
+        rows[i] = i < count ? rows[i] : BEGIN;
+      }
+      kernel.addFourRows(weights, rows, complete * LANES, charge, BEGIN);
+    }
+    return 0;
   }
 
   /** The weights from one neuron onto all neurons of the range, and the segments in which any is not zero. */

@@ -31,6 +31,7 @@ public final class FloatPlasticDelivery {
 
   /** Null in training, and if the synapses have no such copy. */
   private @Nullable FloatFrozenWeights frozen;
+  private final int[] frozenRows = new int[4];
 
   public FloatPlasticDelivery(FloatPlasticSynapses synapses) {
     this.synapses = synapses;
@@ -64,7 +65,7 @@ public final class FloatPlasticDelivery {
     if (frozen == null) {
       deliverFromLists(spikes, charge);
     } else {
-      frozen.deliver(spikes, kernel, charge);
+      frozen.deliver(spikes, kernel, charge, frozenRows);
     }
   }
 

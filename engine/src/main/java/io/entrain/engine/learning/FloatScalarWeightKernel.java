@@ -32,6 +32,13 @@ final class FloatScalarWeightKernel implements FloatWeightKernel {
   }
 
   @Override
+  public void addFourRows(float[] weights, int[] at, int n, float[] charge, int to) {
+    for (int first : at) {
+      addRow(weights, first, n, charge, to);
+    }
+  }
+
+  @Override
   public void addRow(float[] weights, int at, int n, float[] charge, int to) {
     for (int i = 0; i < n; i++) {
       charge[to + i] += weights[at + i];

@@ -106,6 +106,18 @@ final class FloatVectorWeightKernel implements FloatWeightKernel {
   }
 
   @Override
+  public void addFourRows(float[] weights, int[] at, int n, float[] charge, int to) {
+    int a = at[0];
+    int b = at[1];
+    int c = at[2];
+    int d = at[3];
+    for (int i = 0; i < n; i += SPECIES.length()) {
+      load(charge, to + i).add(load(weights, a + i)).add(load(weights, b + i)).add(load(weights, c + i)).add(load(weights, d + i))
+          .intoArray(charge, to + i);
+    }
+  }
+
+  @Override
   public void addRow(float[] weights, int at, int n, float[] charge, int to) {
     if (n == LANES) { // the usual size of a group; the compiler unrolls a loop of constant length
       for (int i = 0; i < LANES; i += SPECIES.length()) {

@@ -44,6 +44,9 @@ public sealed interface FloatWeightKernel permits FloatScalarWeightKernel, Float
   /** Adds 16 weights from index {@code at[i]} to the charges from index {@code to[i]}, for each i from {@code first} to {@code end - 1}. */
   void addSegments(float[] weights, int[] at, int first, int end, float[] charge, int[] to);
 
+  /** Adds the rows of {@code n} weights that begin at the four indices {@code at}, in this order. {@code n} is a multiple of 16. */
+  void addFourRows(float[] weights, int[] at, int n, float[] charge, int to);
+
   /** Returns the fastest implementation that is available. */
   static FloatWeightKernel create() {
     return VectorSupport.available() ? new FloatVectorWeightKernel() : new FloatScalarWeightKernel();

@@ -66,8 +66,7 @@ public abstract class CurrentObserver implements RangeObserver {
   @Override
   public void stepped(int step, RangeView view) {
     if (!delegated) {
-      view.copyCurrents(kind, sample);
-      average.add(step, sample);
+      view.addCurrents(kind, average.sumsFor(step, 1), sample);
     }
   }
 

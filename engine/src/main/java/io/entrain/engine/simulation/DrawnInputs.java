@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws the inputs of a trial from its {@link TrialDefinition}. */
@@ -40,12 +42,42 @@ public class DrawnInputs implements TrialInputs {
   private int nextStep;
   private int nextSpike;
 
-  /** The constant part of the trial currents of each range, which the fluctuating part needs, too. */
-  private final Map<NeuronRange, double[]> constantCurrents = new ConcurrentHashMap<>();
+  private final Draws draws;
+
+  /** What a trial has drawn that does not depend on its perturbation, so that its twins need not draw it again. Thread-safe. */
+  static final class Draws {
+    private final Map<NeuronRange, double[]> potentials = new ConcurrentHashMap<>();
+
+    /** The constant part of the trial currents, which the fluctuating part needs, too. */
+    private final Map<NeuronRange, double[]> constantCurrents = new ConcurrentHashMap<>();
+
+    /** With the spikes of silenced neurons; null until they are drawn. */
+    private volatile @Nullable SimulatedSpikes inputSpikes;
+
+    long bytes() {
+      SimulatedSpikes spikes = inputSpikes;
+      long numbers = Stream.concat(potentials.values().stream(), constantCurrents.values().stream()).mapToLong(own -> own.length).sum();
+      return Double.BYTES * numbers + (spikes == null ? 0 : spikes.bytes());
+    }
+
+    /** Unlike {@link Map#computeIfAbsent}, lets the threads of other ranges go on. */
+    private static double[] once(Map<NeuronRange, double[]> known, NeuronRange range, Supplier<double[]> draw) {
+      double[] drawn = known.get(range);
+      if (drawn == null) {
+        drawn = draw.get();
+        known.put(range, drawn);
+      }
+      return drawn;
+    }
+  }
 
   /** The inputs of a trial without learning. */
   public DrawnInputs(NetworkModel model, TrialDefinition definition) {
-    this(model.time(), model.constants(), model.learning().feedForwardFiring(), model.feedForward(), definition, 0);
+    this(model, definition, new Draws());
+  }
+
+  DrawnInputs(NetworkModel model, TrialDefinition definition, Draws draws) {
+    this(model.time(), model.constants(), model.learning().feedForwardFiring(), model.feedForward(), definition, 0, draws);
   }
 
   /**
@@ -57,6 +89,13 @@ public class DrawnInputs implements TrialInputs {
   public DrawnInputs(
       TimeConfig time, NeuronConstants constants, FeedForwardFiring firingKind, int feedForward, TrialDefinition definition,
       double guidance) {
+    this(time, constants, firingKind, feedForward, definition, guidance, new Draws());
+  }
+
+  private DrawnInputs(
+      TimeConfig time, NeuronConstants constants, FeedForwardFiring firingKind, int feedForward, TrialDefinition definition,
+      double guidance, Draws draws) {
+    this.draws = draws;
     this.definition = definition;
     this.constants = constants;
     this.time = time;
@@ -78,7 +117,7 @@ public class DrawnInputs implements TrialInputs {
 
   @Override
   public void initialPotentials(NeuronRange range, double[] v0) {
-    double[] normals = streams.potentials().firstNormals(range.from(), range.to(), trial());
+    double[] normals = Draws.once(draws.potentials, range, () -> streams.potentials().firstNormals(range.from(), range.to(), trial()));
     for (int i = 0; i < normals.length; i++) {
       v0[i] = constants.cell().initialPotential(range.from() + i, normals[i]);
     }
@@ -94,12 +133,8 @@ public class DrawnInputs implements TrialInputs {
   }
 
   private double[] constantCurrents(TrialCurrents currents, NeuronRange range) {
-    double[] drawn = constantCurrents.get(range);
-    if (drawn == null) {
-      drawn = currents.draw(streams.seed(), streams.kind(), definition.currentsNumber(), range);
-      constantCurrents.put(range, drawn);
-    }
-    return drawn;
+    return Draws
+        .once(draws.constantCurrents, range, () -> currents.draw(streams.seed(), streams.kind(), definition.currentsNumber(), range));
   }
 
   @Override
@@ -168,19 +203,32 @@ public class DrawnInputs implements TrialInputs {
   /** All spikes of the feed-forward neurons that are not silenced. They are kept, so the trial does not draw them again. */
   public SimulatedSpikes inputSpikes() {
     if (kept == null) {
-      SimulatedSpikes.Builder all = new SimulatedSpikes.Builder();
-      SpikeList list = new SpikeList(firing.length);
-      int last = firing.length == 0 ? 0 : time.steps();
-      for (int step = time.silentSteps() + 1; step <= last; step++) {
-        list.clear();
-        draw(step, list);
-        for (int i = 0; i < list.size(); i++) {
-          all.add(step, list.neuron(i));
-        }
-      }
-      kept = all.build();
+      SimulatedSpikes known = draws.inputSpikes;
+      SimulatedSpikes all = known == null ? drawAllSpikes() : known;
+      draws.inputSpikes = all;
+      NeuronPerturbation change = definition.perturbation();
+      kept = change == null || change.silenced().length() <= constants.neurons() ? all : withoutSilenced(all, change);
     }
     return kept;
+  }
+
+  private SimulatedSpikes drawAllSpikes() {
+    SimulatedSpikes.Builder all = new SimulatedSpikes.Builder();
+    int last = firing.length == 0 ? 0 : time.steps();
+    for (int step = time.silentSteps() + 1; step <= last; step++) {
+      all.add(step, constants.neurons(), firing, source().draw(step, firing));
+    }
+    return all.build();
+  }
+
+  private static SimulatedSpikes withoutSilenced(SimulatedSpikes all, NeuronPerturbation change) {
+    SimulatedSpikes.Builder others = new SimulatedSpikes.Builder();
+    for (int spike = 0; spike < all.size(); spike++) {
+      if (!change.silences(all.steps()[spike], all.neurons()[spike])) {
+        others.add(all.steps()[spike], all.neurons()[spike]);
+      }
+    }
+    return others.build();
   }
 
   @Override
@@ -197,11 +245,15 @@ public class DrawnInputs implements TrialInputs {
     nextSpike = spike;
   }
 
-  private void draw(int step, SpikeList spikes) {
+  private InputFiring source() {
     if (source == null) {
       source = InputFiring.of(firingKind, time, definition.feedForwardRates(), streams.feedForward(), trial());
     }
-    int count = source.draw(step, firing);
+    return source;
+  }
+
+  private void draw(int step, SpikeList spikes) {
+    int count = source().draw(step, firing);
     NeuronPerturbation change = definition.perturbation();
     for (int i = 0; i < count; i++) {
       int neuron = constants.neurons() + firing[i];

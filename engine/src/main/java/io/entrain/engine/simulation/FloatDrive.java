@@ -14,6 +14,9 @@ final class FloatDrive {
   /** The row of the perturbation whose currents {@link #drive} has. */
   private int row = -1;
 
+  /** Whether any of these currents is not 0. */
+  private boolean drives;
+
   FloatDrive(NeuronPerturbation perturbation, NeuronRange range) {
     this.perturbation = perturbation;
     this.range = range;
@@ -29,10 +32,16 @@ final class FloatDrive {
     }
     if (perturbation.row(step) != row) {
       row = perturbation.row(step);
+      drives = false;
       for (int i = 0; i < range.size(); i++) {
         drive[FloatNeuronArrays.BEGIN + i] = (float) perturbation.current(row, range.from() + i);
+        drives |= drive[FloatNeuronArrays.BEGIN + i] != 0;
       }
     }
+    return drives ? addTo(external) : external;
+  }
+
+  private float[] addTo(float[] external) {
     for (int i = 0; i < driven.length; i++) {
       driven[i] = external[i] + drive[i];
     }

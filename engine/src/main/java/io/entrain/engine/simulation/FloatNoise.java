@@ -6,6 +6,7 @@ import io.entrain.config.NoiseModel;
 import io.entrain.engine.simulation.TrialInputs.NoiseSource;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatNoiseKernel;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.network.NeuronRange;
 import io.entrain.random.NormalTable;
@@ -41,8 +42,11 @@ final class FloatNoise {
   /** Null unless the numbers of this trial come from the table. */
   private @Nullable NormalTable table;
 
-  /** The amplitudes with the signs of {@link #table}. */
-  private float[] signed = {};
+  /** The blocks in which the neurons have consecutive numbers of the table. */
+  private final NeuronBlock[] tableBlocks;
+
+  /** The table, and the amplitudes with the signs of {@link #table}. */
+  private @Nullable FloatVoltageNoise fromTable;
 
   FloatNoise(WhiteNoise noise, NeuronRange range) {
     this.range = range;
@@ -51,6 +55,7 @@ final class FloatNoise {
     amplitude = arrays.of(neuron -> noise.amplitude()[neuron]);
     uniform = arrays.isUniform(amplitude);
     blocks = NeuronBlock.of(range);
+    tableBlocks = NeuronBlock.withinGroups(range, NormalTable.GROUP);
     normals = new float[blocks.length == 0 ? 0 : blocks[0].size()];
   }
 
@@ -59,11 +64,17 @@ final class FloatNoise {
     prepared = 0;
     table = ofTrial instanceof TableNoise noise ? noise.table() : null;
     if (table != null) {
-      signed = amplitude.clone();
+      float[] signed = amplitude.clone();
       for (int i = 0; i < range.size(); i++) {
         signed[BEGIN + i] *= table.sign(range.from() + i);
       }
+      fromTable = new FloatVoltageNoise(signed, NormalTable.floatNumbers());
     }
+  }
+
+  /** The blocks for which {@link #add} must be called in this trial. */
+  NeuronBlock[] blocks() {
+    return table == null ? blocks : tableBlocks;
   }
 
   /** Draws the numbers of all blocks for the next step. */
@@ -80,13 +91,28 @@ final class FloatNoise {
     prepared = step;
   }
 
-  /** Applies the noise of a step to a block of {@link NeuronBlock#of}. Modifies {@code potentials} or {@code currents}. */
-  void add(int step, int blockIndex, float[] potentials, float[] currents) {
-    NeuronBlock block = blocks[blockIndex];
-    if (table != null) {
-      addFromTable(table, step, block, potentials, currents);
-      return;
+  /**
+   * Applies the noise of a step to one of the {@link #blocks}, and modifies {@code potentials} or {@code currents}.
+   *
+   * @return the noise that is left to the cells, which add it in the pass of their step; null if there is none
+   */
+  @Nullable
+  FloatVoltageNoise add(int step, int blockIndex, float[] potentials, float[] currents) {
+    if (table == null || fromTable == null) {
+      addDrawn(step, blockIndex, potentials, currents);
+      return null;
     }
+    NeuronBlock block = tableBlocks[blockIndex];
+    fromTable.first = table.place(step, range.from() + block.from());
+    if (model == NoiseModel.VOLTAGE) {
+      return fromTable;
+    }
+    kernel.set(fromTable.amplitude, fromTable.numbers, fromTable.first, currents, BEGIN + block.from(), block.size());
+    return null;
+  }
+
+  private void addDrawn(int step, int blockIndex, float[] potentials, float[] currents) {
+    NeuronBlock block = blocks[blockIndex];
     float[] drawn = step == prepared ? ahead[blockIndex] : normals;
     if (step != prepared) {
       Objects.requireNonNull(source).draw(step, block, drawn);
@@ -101,20 +127,6 @@ final class FloatNoise {
         }
       }
       case CURRENT -> kernel.set(amplitude, drawn, 0, currents, begin, block.size());
-    }
-  }
-
-  private void addFromTable(NormalTable numbers, int step, NeuronBlock block, float[] potentials, float[] currents) {
-    int first = block.from();
-    while (first < block.to()) {
-      int neuron = range.from() + first;
-      int size = Math.min(block.to() - first, NormalTable.GROUP - neuron % NormalTable.GROUP);
-      int place = numbers.place(step, neuron);
-      switch (model) {
-        case VOLTAGE -> kernel.add(signed, NormalTable.floatNumbers(), place, potentials, BEGIN + first, size);
-        case CURRENT -> kernel.set(signed, NormalTable.floatNumbers(), place, currents, BEGIN + first, size);
-      }
-      first += size;
     }
   }
 }

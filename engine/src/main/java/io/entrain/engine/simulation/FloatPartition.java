@@ -16,6 +16,7 @@ import io.entrain.engine.synapse.FloatDecay;
 import io.entrain.engine.synapse.FloatNeuronArrays;
 import io.entrain.engine.synapse.FloatStaticSynapses;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.engine.synapse.SpikeList;
 import io.entrain.network.NeuronRange;
@@ -35,7 +36,6 @@ class FloatPartition implements ResumablePartition, RangeView {
   private final TimeConfig time;
   private final NumericsConfig numerics;
   private final int delay;
-  private final NeuronBlock[] blocks;
   private final FloatSynapticCurrents currents;
   private final FloatCells cells;
   private final FloatExternalInput external;
@@ -47,10 +47,11 @@ class FloatPartition implements ResumablePartition, RangeView {
   private final int[] counts;
   private final int[] fired;
 
-  /** The feed-forward neurons that fire in a step, if the partition is the whole network; null if there are none. */
-  private final @Nullable SpikeList feedForward;
+  /** The spikes of a step with those of the feed-forward neurons, in a whole network; null if it has no such neurons. */
+  private final @Nullable SpikeList joined;
   private final int silentSteps;
 
+  private NeuronBlock[] blocks;
   private TrialKind kind = TrialKind.INITIAL;
   private @Nullable TrialInputs inputs;
   private RangeObserver observer = new RangeObserver() {};
@@ -83,7 +84,7 @@ class FloatPartition implements ResumablePartition, RangeView {
     latest = spikes[0];
     counts = new int[range.size()];
     fired = new int[currents.size];
-    feedForward = model.feedForward() == 0 ? null : new SpikeList(model.feedForward());
+    joined = model.feedForward() == 0 ? null : new SpikeList(range.size() + model.feedForward());
     silentSteps = time.silentSteps();
   }
 
@@ -112,6 +113,7 @@ class FloatPartition implements ResumablePartition, RangeView {
     cells.begin(v0);
     if (noise != null) {
       noise.begin(inputs.noise(range()));
+      blocks = noise.blocks();
     }
     external.begin(trialKind, inputs);
     perturbation = inputs.perturbation().orElse(null);
@@ -135,8 +137,7 @@ class FloatPartition implements ResumablePartition, RangeView {
       cells.reset(step, fired, firedCount);
       fired(step, list);
       if (connected) {
-        deliver(step, list);
-        drawFeedForward(step);
+        deliver(step, list, withFeedForward(step, list));
       }
     }
   }
@@ -146,12 +147,16 @@ class FloatPartition implements ResumablePartition, RangeView {
     return true;
   }
 
-  private void drawFeedForward(int step) {
-    if (feedForward != null && inputs != null && kind != TrialKind.INITIAL && step > silentSteps) {
-      feedForward.clear();
-      inputs.feedForwardSpikes(step, feedForward);
-      deliverFeedForward(step, feedForward);
+  private SpikeList withFeedForward(int step, SpikeList own) {
+    if (joined == null || inputs == null || kind == TrialKind.INITIAL || step <= silentSteps) {
+      return own;
     }
+    joined.clear();
+    for (int i = 0; i < own.size(); i++) {
+      joined.add(own.neuron(i));
+    }
+    inputs.feedForwardSpikes(step, joined);
+    return joined;
   }
 
   @Override
@@ -195,11 +200,11 @@ class FloatPartition implements ResumablePartition, RangeView {
     int firedCount = 0;
     for (int index = 0; index < blocks.length; index++) {
       NeuronBlock block = blocks[index];
-      if (noise != null) {
-        noise.add(step, index, cells.potentials(), currents.noise);
-      }
+      FloatVoltageNoise pending = noise == null ? null : noise.add(step, index, cells.potentials(), currents.noise);
       float[] seen = guidance == null ? input : guidance.add(step, block, input);
-      firedCount = cells.advance(currents, block, seen, step, fired, firedCount);
+      firedCount = pending == null
+          ? cells.advance(currents, block, seen, step, fired, firedCount)
+          : cells.advance(pending, currents, block, seen, step, fired, firedCount);
     }
     return firedCount;
   }
@@ -212,32 +217,38 @@ class FloatPartition implements ResumablePartition, RangeView {
     return spikes[delay == 1 ? step & 1 : step % spikes.length];
   }
 
-  /** Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used. */
   @Override
   public final void deliver(int step, SpikeList list) {
-    if (list.size() == 0) {
+    deliver(step, list, list);
+  }
+
+  /**
+   * Most of the time goes into waiting for memory, so the lists of both kinds of synapses are requested before any is used.
+   *
+   * @param all the spikes of the list, perhaps followed by those of feed-forward neurons, which have only plastic synapses
+   */
+  private void deliver(int step, SpikeList list, SpikeList all) {
+    if (all.size() == 0) {
       return;
     }
     int slot = currents.slot(step);
     if (kind != TrialKind.INITIAL) {
-      plasticDelivery.prefetch(list);
+      plasticDelivery.prefetch(all);
     }
-    if (staticSynapses != null) {
+    if (staticSynapses != null && list.size() > 0) {
       currents.prefetched = staticSynapses.prefetch(list);
     }
     if (kind != TrialKind.INITIAL) {
-      plasticDelivery.deliver(list, currents.inP[slot]);
+      plasticDelivery.deliver(all, currents.inP[slot]);
     }
-    if (staticSynapses != null) {
+    if (staticSynapses != null && list.size() > 0) {
       staticSynapses.deliver(list, currents, slot);
     }
   }
 
   @Override
   public final void deliverFeedForward(int step, SpikeList list) {
-    if (list.size() > 0) {
-      plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
-    }
+    plasticDelivery.deliver(list, currents.inP[currents.slot(step)]);
   }
 
   @Override
@@ -274,6 +285,18 @@ class FloatPartition implements ResumablePartition, RangeView {
           out[i] = ue[BEGIN + i] + ui[BEGIN + i];
         }
       }
+    }
+  }
+
+  @Override
+  public final void addCurrents(SynapticCurrent current, double[] sums, double[] scratch) {
+    if (current == SynapticCurrent.BALANCED || current == SynapticCurrent.TOTAL && (currents.balanced || currents.noisy)) {
+      RangeView.super.addCurrents(current, sums, scratch);
+      return;
+    }
+    float[] up = currents.up;
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] += up[BEGIN + i];
     }
   }
 

@@ -8,9 +8,9 @@ import io.entrain.engine.learning.FloatPackedKernel;
 import io.entrain.engine.learning.FloatWeightKernel;
 import io.entrain.engine.learning.LaneLayout;
 import io.entrain.engine.linalg.RealArray;
-import io.entrain.engine.synapse.FloatNoiseKernel;
 import io.entrain.engine.synapse.FloatStaticSynapses;
 import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.engine.synapse.SpikeList;
 import io.entrain.engine.synapse.SynapseConstants;
@@ -59,13 +59,12 @@ public final class KernelWarmUp {
 
   static void stepWithNoise() {
     NormalTable table = new NormalTable(RandomStream.of(0, "warm-up"), 0, 0, NEURONS);
-    FloatNoiseKernel noise = FloatNoiseKernel.create();
     FloatWeightKernel weights = FloatWeightKernel.create();
     float[] normals = new float[NEURONS];
     for (int step = 1; step <= CALLS; step++) {
       table.draw(step, normals);
-      noise.add(normals, normals, 0, new float[NEURONS], 0, NEURONS);
       weights.addSegments(normals, new int[2], 0, 2, new float[NEURONS], new int[2]);
+      weights.addFourRows(normals, new int[4], NEURONS, new float[NEURONS], 0);
     }
     step(false);
   }
@@ -88,12 +87,15 @@ public final class KernelWarmUp {
         new FloatStaticSynapses(new SynapseTable(new NeuronRange(0, 1), new int[] {0, NEURONS}, all, weights), range);
     SpikeList spike = new SpikeList(1);
     spike.add(0);
+    FloatVoltageNoise noise = new FloatVoltageNoise(currents.noise, new float[NEURONS]);
     NeuronBlock block = NeuronBlock.of(range)[0];
     for (int step = 1; step <= CALLS; step++) {
       if (balanced) {
         synapses.deliver(spike, currents, 0);
+        cells.advance(currents, block, currents.external, step, new int[NEURONS], 0);
+      } else {
+        cells.advance(noise, currents, block, currents.external, step, new int[NEURONS], 0);
       }
-      cells.advance(currents, block, currents.external, step, new int[NEURONS], 0);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -78,7 +79,7 @@ public final class PartitionedTrials implements TrialSimulator {
     private final List<ProbedTrial> trials;
     private final ObjIntConsumer<SimulatedTrial> records;
     private final TrialReducer reducer = new TrialReducer(model.neurons());
-    private final SharedLeadIns leadIns = new SharedLeadIns(model.time());
+    private final SharedLeadIns leadIns = new SharedLeadIns(model);
     private final Queue<LocalNetworkPart> idle;
     private final Semaphore idleCount;
     private final AtomicInteger next = new AtomicInteger();
@@ -104,25 +105,31 @@ public final class PartitionedTrials implements TrialSimulator {
     }
 
     private SimulatedTrial simulate(ProbedTrial trial) {
-      DrawnInputs inputs = new DrawnInputs(model, trial.definition());
-      if (trial.probes().inputSpikes()) {
-        SimulatedSpikes _ = inputs.inputSpikes();
-      }
       Queue<RangeRecord> parts = new ConcurrentLinkedQueue<>();
       idleCount.acquireUninterruptibly();
       LocalNetworkPart network = idle.remove();
       long start = System.nanoTime();
+      DrawnInputs inputs;
       try {
-        if (network.partitions().size() == 1 && network.partitions().getFirst() instanceof ResumablePartition whole) {
-          leadIns.simulate(whole, trial, inputs, new RangeRecorder(model, trial.probes(), whole.range(), parts::add));
-        } else {
-          network.run(TrialKind.TEST, inputs, range -> new RangeRecorder(model, trial.probes(), range, parts::add));
-        }
+        inputs = runOn(network, trial, parts::add);
       } finally {
         idle.add(network);
         idleCount.release();
       }
       return reducer.reduce(trial, parts, inputs, (System.nanoTime() - start) * 1e-9);
+    }
+
+    /** Returns the inputs of the trial. */
+    private DrawnInputs runOn(LocalNetworkPart network, ProbedTrial trial, Consumer<RangeRecord> parts) {
+      if (network.partitions().size() == 1 && network.partitions().getFirst() instanceof ResumablePartition whole) {
+        return leadIns.simulate(whole, trial, new RangeRecorder(model, trial.probes(), whole.range(), parts));
+      }
+      DrawnInputs inputs = new DrawnInputs(model, trial.definition());
+      if (trial.probes().inputSpikes()) {
+        SimulatedSpikes _ = inputs.inputSpikes(); // so that they are drawn only once
+      }
+      network.run(TrialKind.TEST, inputs, range -> new RangeRecorder(model, trial.probes(), range, parts));
+      return inputs;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.entrain.engine.simulation;
 
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.linalg.Vectors;
 
 /**
  * State of a range of neurons during a step: the potentials are updated, and neurons above threshold are not yet reset. Valid only during
@@ -9,6 +10,12 @@ import io.entrain.config.SynapticCurrent;
 public interface RangeView {
   /** Writes a synaptic current of every neuron of the range to {@code out}. */
   void copyCurrents(SynapticCurrent kind, double[] out);
+
+  /** Adds a synaptic current of every neuron of the range to its sum. {@code scratch} is as long as the sums, and may be modified. */
+  default void addCurrents(SynapticCurrent kind, double[] sums, double[] scratch) {
+    copyCurrents(kind, scratch);
+    Vectors.addScaled(sums, scratch, 1);
+  }
 
   /** Writes the membrane potential of every neuron of the range, before the reset, to {@code out}. */
   void copyPotentials(double[] out);

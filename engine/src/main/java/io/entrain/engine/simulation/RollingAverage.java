@@ -1,26 +1,40 @@
 package io.entrain.engine.simulation;
 
 import io.entrain.config.RollingWindow;
+import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 
 /**
  * Averages a current of a range of neurons over the rolling window of each row of the target, in double precision. A row is passed on as
  * soon as it is complete, so memory is needed only for the rows whose windows overlap. Samples that belong to the same rows are summed
- * first, and this sum is then added to each row. Not thread-safe.
+ * first, as a group, and a row is the sum of its groups in their order. Not thread-safe.
  */
 public final class RollingAverage {
+  /** So many groups are added to a row in one pass. */
+  private static final int TERMS = 5;
+
   private final RollingWindow window;
-  private final int neurons;
   private final RowListener listener;
-  private final double[] partial;
 
-  /** Sums of the open rows; row r is in {@code sums[r % sums.length]}. */
-  private final double[][] sums;
+  /** The groups that belong to open rows, in a ring. */
+  private final Group[] groups;
+  private final double[] zeros;
+  private final double[] averages;
+  private final double[][] terms = new double[TERMS][];
+  private int newest;
+  private int nextRow;
 
-  private final int[] counts;
-  private int firstRow;
-  private int lastRow = -1;
-  private int partialCount;
+  /** The sum of the samples that belong to the rows from {@code first} to {@code last}. */
+  private static final class Group {
+    private final double[] sums;
+    private int first;
+    private int last = -1;
+    private int samples;
+
+    Group(int neurons) {
+      sums = new double[neurons];
+    }
+  }
 
   /** Takes the rows, in ascending order. */
   @FunctionalInterface
@@ -35,11 +49,11 @@ public final class RollingAverage {
 
   public RollingAverage(RollingWindow window, int neurons, RowListener listener) {
     this.window = window;
-    this.neurons = neurons;
     this.listener = listener;
-    partial = new double[neurons];
-    sums = new double[window.overlappingRows()][neurons];
-    counts = new int[sums.length];
+    groups = new Group[window.overlappingRows()];
+    Arrays.setAll(groups, _ -> new Group(neurons));
+    zeros = new double[neurons];
+    averages = new double[neurons];
   }
 
   /**
@@ -55,49 +69,67 @@ public final class RollingAverage {
    * are all those that belong to the same rows, summed in order.
    */
   public void addSum(int step, int samples, double[] current) {
+    Vectors.addScaled(sumsFor(step, samples), current, 1);
+  }
+
+  /** As {@link #addSum}, but returns the sums to which the caller must add the samples. */
+  double[] sumsFor(int step, int samples) {
     int first = Math.min(window.firstRow(step), window.rows());
     int last = window.lastRow(step);
-    if (first != firstRow || last != lastRow) {
-      flush();
-      complete(first);
-      lastRow = last;
+    if (first != groups[newest].first || last != groups[newest].last) {
+      completeRowsBefore(first);
+      newest = (newest + 1) % groups.length;
+      Arrays.fill(groups[newest].sums, 0);
+      groups[newest].first = first;
+      groups[newest].last = last;
+      groups[newest].samples = 0;
     }
-    for (int i = 0; i < neurons; i++) {
-      partial[i] += current[i];
-    }
-    partialCount += samples;
+    groups[newest].samples += samples;
+    return groups[newest].sums;
   }
 
-  private void flush() {
-    for (int row = firstRow; row <= lastRow; row++) {
-      double[] sum = sums[row % sums.length];
-      for (int i = 0; i < neurons; i++) {
-        sum[i] += partial[i];
-      }
-      counts[row % sums.length] += partialCount;
+  private void completeRowsBefore(int row) {
+    for (; nextRow < row; nextRow++) {
+      int samples = sumGroups(nextRow);
+      divide(averages, samples);
+      listener.complete(nextRow, samples, averages);
     }
-    Arrays.fill(partial, 0);
-    partialCount = 0;
   }
 
-  /** Passes on all rows before {@code row} and starts their sums anew. */
-  private void complete(int row) {
-    for (; firstRow < row; firstRow++) {
-      int index = firstRow % sums.length;
-      double[] sum = sums[index];
-      for (int i = 0; i < neurons; i++) {
-        sum[i] /= counts[index];
+  /** Writes the sums of a row to {@link #averages}, and returns the number of its samples. */
+  private int sumGroups(int row) {
+    Arrays.fill(averages, 0);
+    int samples = 0;
+    int count = 0;
+    for (int age = 1; age <= groups.length; age++) {
+      Group group = groups[(newest + age) % groups.length];
+      if (group.first <= row && row <= group.last) {
+        samples += group.samples;
+        terms[count++] = group.sums;
       }
-      listener.complete(firstRow, counts[index], sum);
-      Arrays.fill(sum, 0);
-      counts[index] = 0;
+      if (count == TERMS || count > 0 && age == groups.length) {
+        Arrays.fill(terms, count, TERMS, zeros);
+        addTerms(averages, terms[0], terms[1], terms[2], terms[3], terms[4]);
+        count = 0;
+      }
+    }
+    return samples;
+  }
+
+  private static void addTerms(double[] sums, double[] a, double[] b, double[] c, double[] d, double[] e) {
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] = sums[i] + a[i] + b[i] + c[i] + d[i] + e[i];
+    }
+  }
+
+  private static void divide(double[] sums, double count) {
+    for (int i = 0; i < sums.length; i++) {
+      sums[i] /= count;
     }
   }
 
   /** Passes on the remaining rows. No samples may be added afterwards. */
   public void end() {
-    flush();
-    complete(window.rows());
-    lastRow = -1;
+    completeRowsBefore(window.rows());
   }
 }

@@ -16,14 +16,16 @@ final class SharedLeadIns {
   /** The saved states may take this fraction of the heap. Twins for which there is no room simulate all of their steps. */
   private static final double HEAP_FRACTION = 1.0 / 16;
 
+  private final NetworkModel model;
   private final TimeConfig time;
   private final Map<ProbedTrial.Twins, Entry> entries = new HashMap<>();
   private long freeBytes = (long) (HEAP_FRACTION * Runtime.getRuntime().maxMemory());
 
-  /** The spikes up to stim_off, and the state after that step. Arrays that have only zeros are left out of it. */
-  private record LeadIn(SimulatedSpikes spikes, List<Optional<RealArray>> state) {
+  /** The draws of a trial, its spikes up to stim_off, and the state after that step, without the arrays that have only zeros. */
+  private record LeadIn(DrawnInputs.Draws draws, SimulatedSpikes spikes, List<Optional<RealArray>> state) {
     long bytes() {
-      return 2L * Integer.BYTES * spikes.size() + state.stream().flatMap(Optional::stream).mapToLong(a -> a.segment().byteSize()).sum();
+      return draws.bytes() + spikes.bytes()
+          + state.stream().flatMap(Optional::stream).mapToLong(array -> array.segment().byteSize()).sum();
     }
   }
 
@@ -32,15 +34,19 @@ final class SharedLeadIns {
     private @Nullable LeadIn saved;
   }
 
-  SharedLeadIns(TimeConfig time) {
-    this.time = time;
+  SharedLeadIns(NetworkModel model) {
+    this.model = model;
+    time = model.time();
   }
 
-  /** Runs a partition that is the whole network through a trial. */
-  void simulate(ResumablePartition network, ProbedTrial trial, TrialInputs inputs, RangeRecorder recorder) {
+  /** Runs a partition that is the whole network through a trial, and returns the inputs of the trial. */
+  DrawnInputs simulate(ResumablePartition network, ProbedTrial trial, RangeRecorder recorder) {
+    LeadIn saved = begin(trial.twins());
+    DrawnInputs.Draws draws = saved == null ? new DrawnInputs.Draws() : saved.draws;
+    DrawnInputs inputs = new DrawnInputs(model, trial.definition(), draws);
+    SimulatedSpikes _ = inputs.inputSpikes(); // one loop draws them faster than the steps would
     network.begin(TrialKind.TEST, inputs, recorder);
     int stimOff = time.stimOffStep();
-    LeadIn saved = begin(trial.twins());
     List<RealArray> state = trial.twins().count() > 1 && hasUsualLeadIn(trial) ? network.state().orElse(null) : null;
     if (state != null && saved != null) {
       restore(saved, state);
@@ -49,11 +55,12 @@ final class SharedLeadIns {
     } else {
       network.advance(1, stimOff, true);
       if (state != null && isWanted(trial.twins())) {
-        save(trial.twins(), new LeadIn(recorder.spikes(), state.stream().map(SharedLeadIns::copyUnlessZero).toList()));
+        save(trial.twins(), new LeadIn(draws, recorder.spikes(), state.stream().map(SharedLeadIns::copyUnlessZero).toList()));
       }
     }
     network.advance(stimOff + 1, time.steps(), true);
     network.end();
+    return inputs;
   }
 
   /** Whether nothing is changed or sampled up to stim_off. Currents are averaged only after it. */

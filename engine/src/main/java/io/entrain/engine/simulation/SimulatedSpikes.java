@@ -16,6 +16,10 @@ public record SimulatedSpikes(int[] steps, int[] neurons) {
     return steps.length;
   }
 
+  long bytes() {
+    return 2L * Integer.BYTES * size();
+  }
+
   /** The index of the first spike after a step; {@link #size} if there is none. */
   public int firstAfter(int step) {
     int low = 0;
@@ -99,6 +103,13 @@ public record SimulatedSpikes(int[] steps, int[] neurons) {
       }
       steps[size] = step;
       neurons[size++] = neuron;
+    }
+
+    /** Adds the spikes of the first {@code count} neurons of a list, whose numbers begin at {@code offset}. */
+    void add(int step, int offset, int[] fired, int count) {
+      for (int i = 0; i < count; i++) {
+        add(step, offset + fired[i]);
+      }
     }
 
     void addAll(SimulatedSpikes later) {

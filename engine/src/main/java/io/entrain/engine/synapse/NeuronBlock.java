@@ -1,6 +1,8 @@
 package io.entrain.engine.synapse;
 
 import io.entrain.network.NeuronRange;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Some neurons of a range. A step computes noise, currents and potentials of one block after the other, so that they stay in the
@@ -20,6 +22,15 @@ public record NeuronBlock(int from, int to) {
       blocks[i] = new NeuronBlock(i * NEURONS, Math.min((i + 1) * NEURONS, size));
     }
     return blocks;
+  }
+
+  /** The blocks of a range that end wherever the number of a neuron in the network is a multiple of {@code group}. */
+  public static NeuronBlock[] withinGroups(NeuronRange range, int group) {
+    List<NeuronBlock> blocks = new ArrayList<>();
+    for (int from = 0; from < range.paddedSize(); from = blocks.getLast().to) {
+      blocks.add(new NeuronBlock(from, Math.min(range.paddedSize(), from + group - (range.from() + from) % group)));
+    }
+    return blocks.toArray(NeuronBlock[]::new);
   }
 
   /** Number of neurons, including padding. */
