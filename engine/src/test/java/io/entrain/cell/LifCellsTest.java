@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.engine.synapse.DoubleNeuronArrays;
 import io.entrain.engine.synapse.DoubleSynapticCurrents;
+import io.entrain.engine.synapse.FloatNeuronArrays;
+import io.entrain.engine.synapse.FloatSynapticCurrents;
+import io.entrain.engine.synapse.FloatVoltageNoise;
 import io.entrain.engine.synapse.NeuronBlock;
 import io.entrain.engine.synapse.SynapseConstants;
 import io.entrain.network.NeuronRange;
+import io.entrain.random.NormalTable;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +47,36 @@ class LifCellsTest {
         CellDriver
             .requireSameBits(cells(constants, new FloatScalarLifKernel()), cells(constants, new FloatVectorLifKernel()), constants, noisy);
     assertThat(spikes).isPositive();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, false", "207, false", "58, true"})
+  void shouldAddNoiseWithinTheStepAsInAPassOfItsOwn(int neurons, boolean balanced) {
+    LifModel model = new LifModel(0, CellDriver.filled(neurons, 0.9), CellDriver.filled(neurons, 0.1));
+    NeuronConstants constants = CellDriver.constants(model, 3, CellDriver.filled(neurons, 150));
+    NeuronRange range = new NeuronRange(0, neurons);
+    FloatVoltageNoise noise = new FloatVoltageNoise(new FloatNeuronArrays(range).of(i -> 0.3 - 0.6 * (i % 2)), NormalTable.floatNumbers());
+
+    List<float[]> potentials = Stream.of(new FloatScalarLifKernel(), new FloatVectorLifKernel()).map(kernel -> {
+      FloatCells cells = cells(constants, kernel);
+      FloatSynapticCurrents currents = new FloatSynapticCurrents(constants.synapses(), range, false);
+      currents.balanced = balanced;
+      cells.begin(CellDriver.filled(neurons, 0.5));
+      int[] fired = new int[currents.size];
+      for (int step = 1; step <= 20; step++) {
+        Arrays.fill(currents.inP[currents.slot(step)], step);
+        int count = 0;
+        for (NeuronBlock block : NeuronBlock.withinGroups(range, 48)) {
+          noise.first = 37 * step + block.from();
+          count = cells.advance(noise, currents, block, currents.external, step, fired, count);
+        }
+        cells.reset(step, fired, count);
+      }
+      return cells.potentials();
+    }).toList();
+
+    assertThat(potentials.getLast()).isEqualTo(potentials.getFirst());
+    assertThat(potentials.getFirst()[FloatNeuronArrays.BEGIN]).isNotEqualTo(potentials.getFirst()[FloatNeuronArrays.BEGIN + 1]);
   }
 
   /** One neuron with tau_mem = 10 ms, a refractory period of two steps, and no inputs except the external one. */

@@ -33,6 +33,8 @@ class FloatPlasticDeliveryTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "whole segments, 64, 32, false, true",
+    "complete rows among others, 64, 48, false, true",
+    "only complete rows, 40, 40, false, true",
     "padded segments that reach into the next group, 69, 23, false, true",
     "a padded segment that would reach beyond the range, 63, 21, false, false",
     "groups whose neurons alternate, 64, 16, true, false"
