@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.entrain.engine.linalg.RealArray;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.engine.simulation.NeuronPerturbation;
@@ -21,6 +22,7 @@ import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.engine.simulation.TrialSimulator;
 import io.entrain.input.SparseRates;
+import io.entrain.network.NeuronRange;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.simulation.OnProcessors;
@@ -28,8 +30,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -50,7 +55,10 @@ class TrialSimulatorTest {
 
   @BeforeAll
   static void initialise(@TempDir Path directory) throws IOException {
-    new SmallExperiment(directory, "dt = 0.5 ms, refrac = 0.5 ms, synaptic_delay = 1.5 ms, sig = 0.2, LX = 5, wpX = 2, lead_in = 10 ms").init();
+    new SmallExperiment(directory, """
+        dt = 0.5 ms, refrac = 0.5 ms, synaptic_delay = 1.5 ms, sig = 0.2, noise_generator = table
+        LX = 5, wpX = 2, lead_in = 10 ms, feedforward_firing = regular
+        """).init();
     experiment = Experiment.read(ExperimentDirectory.open(directory));
   }
 
@@ -87,6 +95,27 @@ class TrialSimulatorTest {
 
     assertSame(run(simulator(workers, maxPartitions), batch(2)), alone);
     assertThat(alone.trials.getFirst().spikes().neurons()).isNotEqualTo(alone.trials.getLast().spikes().neurons());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 1, 3", "6, 3, 2", "6, 4, 1", "2, 1, 2", "1, 1, 1"})
+  void shouldDivideTheNetworkAmongTheThreadsThatTheJobCanSpare(int threadsOfJob, int trials, int partitions) {
+    Set<NeuronRange> ranges = ConcurrentHashMap.newKeySet();
+    List<ProbedTrial> watched = batch(trials).with(Probes.SPIKES).probed(experiment).stream().map(trial -> with(trial, range -> {
+      ranges.add(range);
+      return trial.definition().stimulus().rows(range);
+    })).toList();
+
+    Parallel.withThreads(threadsOfJob, () -> simulator(6, 3).run(watched, (_, _) -> {}));
+
+    assertThat(ranges).hasSize(partitions);
+  }
+
+  private static ProbedTrial with(ProbedTrial trial, StimulusSource stimulus) {
+    TrialDefinition own = trial.definition();
+    TrialDefinition changed =
+        new TrialDefinition(own.streams(), own.number(), own.number(), stimulus, own.targets(), own.feedForwardRates(), null, null);
+    return new ProbedTrial(changed, trial.probes(), trial.condition(), trial.comparedTargets(), trial.twins());
   }
 
   @Test
@@ -128,13 +157,12 @@ class TrialSimulatorTest {
   @Test
   void shouldSimulateTheLeadInOfTwinsOnce() {
     AtomicInteger stimulated = new AtomicInteger();
-    ProbedTrial usual = batch(1).probed(experiment).getFirst();
-    TrialDefinition own = usual.definition();
+    List<ProbedTrial> twins = TrialBatch.of("test", false, Collections.nCopies(3, new TrialBatch.Trial(0, 0, 0))).probed(experiment);
     StimulusSource counting = range -> new StimulusRows() {
       @Override
       public RealArray row(int row) {
         stimulated.addAndGet(row == 0 ? 1 : 0);
-        return own.stimulus().rows(range).row(row);
+        return twins.getFirst().definition().stimulus().rows(range).row(row);
       }
 
       @Override
@@ -142,10 +170,8 @@ class TrialSimulatorTest {
         return 0;
       }
     };
-    TrialDefinition counted = new TrialDefinition(own.streams(), 0, 0, counting, own.targets(), own.feedForwardRates(), null, null);
-    ProbedTrial twin = new ProbedTrial(counted, Probes.SPIKES, 0, own.targets(), new ProbedTrial.Twins(0, 3));
 
-    simulator(1, 1).run(List.of(twin, twin, twin), (_, _) -> {});
+    simulator(1, 1).run(twins.stream().map(twin -> with(twin, counting)).toList(), (_, _) -> {});
 
     assertThat(stimulated).hasValue(1);
   }

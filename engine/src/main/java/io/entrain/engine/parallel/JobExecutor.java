@@ -63,6 +63,12 @@ public final class JobExecutor implements Executor {
     return spare.get() > 0 && spare.getAndUpdate(count -> count > 0 ? count - 1 : count) > 0;
   }
 
+  /** Gives back threads that were reserved, but not started. */
+  void release(int count) {
+    spare.addAndGet(count);
+    startDeferred();
+  }
+
   /** Runs a task on the thread that was reserved. {@code ended} is called when this thread is spare again, also if it cannot start. */
   void start(Runnable task, Runnable ended) {
     Runnable release = () -> {

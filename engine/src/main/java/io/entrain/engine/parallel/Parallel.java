@@ -28,6 +28,24 @@ public final class Parallel {
     return JobExecutor.CURRENT.isBound() ? work.get() : ScopedValue.where(JobExecutor.CURRENT, new JobExecutor(threads)).call(work::get);
   }
 
+  /**
+   * Does work that starts dedicated threads, and counts them against those of the current job.
+   *
+   * @param work gets the number of threads that it may start, which is at most {@code wanted}
+   */
+  public static <T> T withSpareThreads(int wanted, IntFunction<T> work) {
+    JobExecutor executor = JobExecutor.current();
+    int reserved = 0;
+    while (reserved < wanted && executor.reserve()) {
+      reserved++;
+    }
+    try {
+      return work.apply(reserved);
+    } finally {
+      executor.release(reserved);
+    }
+  }
+
   /** Runs a task on a spare thread of the current job, or later if there is none. */
   public static JobExecutor executor() {
     return JobExecutor.current();

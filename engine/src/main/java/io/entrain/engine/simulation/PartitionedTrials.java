@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates trials with the {@link Partition}s of any backend. Each of some copies of the network takes one trial after the other. If there
- * are fewer trials than workers, each copy may be divided among several of them.
+ * are fewer trials than workers, each copy may be divided among those that the job can spare.
  */
 public final class PartitionedTrials implements TrialSimulator {
   private final NetworkModel model;
@@ -48,14 +48,15 @@ public final class PartitionedTrials implements TrialSimulator {
       return Map.of();
     }
     int count = Math.min(workers, trials.size());
+    int partitions = Math.min(maxPartitions, workers / count);
     try {
-      return Parallel.withThreads(workers, () -> {
-        prepare(count, new NeuronRange(0, model.neurons()).split(Math.min(maxPartitions, workers / count)));
+      return Parallel.withThreads(workers, () -> Parallel.withSpareThreads(count * (partitions - 1), spare -> {
+        prepare(count, new NeuronRange(0, model.neurons()).split(1 + spare / count));
         Run run = new Run(trials, records, count);
         // With more turns than trials, no thread runs out of turns while another one still has a chunk of them.
         Parallel.forEach(Math.multiplyExact(2, trials.size()), _ -> run.takeTurn());
         return run.reducer.sums();
-      });
+      }));
     } catch (RuntimeException | Error e) {
       copies.clear(); // a copy whose trial has failed cannot run another one
       factory = null;
