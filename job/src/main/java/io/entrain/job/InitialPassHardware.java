@@ -1,32 +1,36 @@
 package io.entrain.job;
 
-import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.NetworkSize;
-import io.entrain.network.InitialActivity;
 import io.entrain.training.initialisation.PassHardware;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** Runs the initial passes of one network on the hardware of a job. It chooses once, before the first pass. Not thread-safe. */
+/**
+ * Runs the initial passes and the pilot trainings of one network on the hardware of a job. It chooses once for each of the two. Not
+ * thread-safe.
+ */
 final class InitialPassHardware implements PassHardware {
   private final JobContext context;
-  private @Nullable Backend chosen;
+
+  /** The hardware of the passes that learn, and of those that do not. */
+  private final Map<Boolean, Backend> chosen = new HashMap<>();
 
   InitialPassHardware(JobContext context) {
     this.context = context;
   }
 
   @Override
-  public InitialActivity run(ExperimentConfig config, Function<Backend, InitialActivity> pass) {
-    Backend first = chosen == null ? HardwareChoice.backend(context, () -> workload(config)) : chosen;
+  public <T> T run(NetworkSize network, Function<Backend, T> pass) {
+    Backend first = chosen.computeIfAbsent(network.learns(), _ -> HardwareChoice.backend(context, () -> workload(network)));
     return HardwareChoice.run(first, backend -> {
-      chosen = backend;
+      chosen.put(network.learns(), backend);
       return pass.apply(backend);
     }, context);
   }
 
-  private Workload workload(ExperimentConfig config) {
-    return new Workload(new NetworkSize(config, 0, 0, false), context.threadsFor(config), context.jobs(), Runtime.getRuntime().maxMemory());
+  private Workload workload(NetworkSize network) {
+    return new Workload(network, context.threadsFor(network.config()), context.jobs(), Runtime.getRuntime().maxMemory());
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.training.experiment.Experiment;
@@ -42,7 +41,7 @@ class NoiseGeneratorIT {
   private static double spikes(Experiment experiment, int trials) {
     LocalNetworkPart network = OnProcessors.withoutLearning(experiment.model(), 1);
     AtomicLong count = new AtomicLong();
-    SpikeObserver counter = new SpikeObserver() {
+    TrialObserver.RangeObserver counter = new TrialObserver.RangeObserver() {
       @Override
       public void stepped(int step, RangeView view) {
         count.addAndGet(step > SETTLING_STEPS ? view.spikeCount() : 0);

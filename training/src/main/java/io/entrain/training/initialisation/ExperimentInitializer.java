@@ -156,7 +156,7 @@ public final class ExperimentInitializer {
         Experiment.taskTables(stimulus.get(), tables, feedForwardRates, stimulations));
     TargetCurrents currents = currents(plan, options, constants, staticSynapses, activity, untrained, notes);
     if (currents instanceof RateTargets assumed && needsPilot(options)) {
-      currents = PilotTraining.correct(assumed, each -> draft.apply(targets(plan, each)), options.threads(), progress);
+      currents = PilotTraining.correct(assumed, each -> draft.apply(targets(plan, each)), options, progress);
       notes.add("these currents are then corrected until the neurons have their recorded mean rates in a pilot training");
     }
     if (currents instanceof RateTargets ofRates) {

@@ -7,6 +7,7 @@ import io.entrain.config.TimeConfig;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.NetworkModel;
 import io.entrain.engine.simulation.NetworkPart;
+import io.entrain.engine.simulation.NetworkSize;
 import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.input.SparseRates;
@@ -43,7 +44,7 @@ public final class InitialPass {
       ExperimentConfig config, NeuronConstants constants, @Nullable SynapseTable staticSynapses, PassHardware hardware, int threads) {
     NeuronRange all = new NeuronRange(0, constants.neurons());
     NetworkModel model = model(config, constants, staticSynapses, all);
-    return hardware.run(config, backend -> {
+    return hardware.run(new NetworkSize(config, 0, 0, false), backend -> {
       List<NeuronRange> ranges = all.split(backend.partitions(threads));
       LocalNetworkPart network = LocalNetworkPart.withoutLearning(backend, model, ranges, null);
       try {

@@ -1,29 +1,38 @@
 package io.entrain.training.initialisation;
 
-import io.entrain.cell.NeuronConstants;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.engine.learning.TableWeights;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.LocalNetworkPart;
-import io.entrain.engine.simulation.NetworkPart;
-import io.entrain.engine.simulation.RangeView;
-import io.entrain.engine.simulation.SpikeObserver;
+import io.entrain.engine.simulation.NetworkModel;
+import io.entrain.engine.simulation.NetworkSize;
+import io.entrain.engine.simulation.ProbedTrial;
+import io.entrain.engine.simulation.Probes;
+import io.entrain.engine.simulation.SimulatedSpikes;
+import io.entrain.engine.simulation.TrialInputs;
 import io.entrain.engine.simulation.TrialKind;
 import io.entrain.engine.simulation.TrialObserver;
+import io.entrain.engine.simulation.TrialSimulator;
 import io.entrain.input.RateTargets;
 import io.entrain.input.SimulatedTransfer;
 import io.entrain.input.TransferFunction;
 import io.entrain.network.NeuronRange;
+import io.entrain.network.SynapseTable;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.RandomTrialInputs;
 import io.entrain.training.experiment.TaskTables;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Corrects the mean rates of the trained neurons of a balanced network by short trainings. Their plastic synapses add noise, and their new
@@ -67,12 +76,14 @@ final class PilotTraining {
   }
 
   private final Function<RateTargets, Experiment> drafts;
+  private final PassHardware hardware;
   private final int threads;
   private final ProgressListener progress;
 
-  private PilotTraining(Function<RateTargets, Experiment> drafts, int threads, ProgressListener progress) {
+  private PilotTraining(Function<RateTargets, Experiment> drafts, InitOptions options, ProgressListener progress) {
     this.drafts = drafts;
-    this.threads = threads;
+    hardware = options.hardware();
+    threads = options.threads();
     this.progress = progress;
   }
 
@@ -83,8 +94,8 @@ final class PilotTraining {
    * @param draft makes the network that learns some targets
    * @throws ConfigException if no targets make it fire at these rates
    */
-  static RateTargets correct(RateTargets assumed, Function<RateTargets, Experiment> draft, int threads, ProgressListener progress) {
-    PilotTraining pilots = new PilotTraining(draft, threads, progress);
+  static RateTargets correct(RateTargets assumed, Function<RateTargets, Experiment> draft, InitOptions options, ProgressListener progress) {
+    PilotTraining pilots = new PilotTraining(draft, options, progress);
     try {
       return pilots.search(assumed);
     } catch (OutOfMemoryError _) {
@@ -149,26 +160,18 @@ final class PilotTraining {
   private List<Population> train(RateTargets targets, String stream, String phase) {
     Experiment draft = drafts.apply(targets);
     ExperimentConfig config = draft.config();
-    NeuronConstants constants = draft.model().constants();
-    NeuronRange all = new NeuronRange(0, constants.neurons());
-    NetworkPart network = LocalNetworkPart.forTraining(Backend.processors(), draft.model(), all.split(threads), null);
+    int neurons = draft.model().neurons();
     List<TaskTables> tasks = draft.tasks().stream().takeWhile(task -> task.stimulation().isEmpty()).limit(MAX_CONDITIONS).toList();
     int loops = tasks.size() * Math.clamp(Math.round(TRAINED_MS / config.time().trainDurationMs()), MIN_LOOPS, MAX_LOOPS);
     int trials = tasks.size() * (int) Math.ceil(TRIALS_PER_LOOP * loops / tasks.size());
-    SpikeCounter counter = new SpikeCounter(config.time().stimOffStep(), new double[all.size()]);
-    for (int trial = 0; trial < loops + trials; trial++) {
-      progress.advanced(phase, trial, loops + trials);
-      TaskTables tables = tasks.get(trial % tasks.size());
-      if (trial < loops) {
-        network.run(TrialKind.TRAINING, new RandomTrialInputs(config, constants, stream, trial, tables, 0), TrialObserver.NONE);
-      } else {
-        network.run(TrialKind.TEST, new RandomTrialInputs(config, constants, stream, trial, tables), _ -> counter);
-      }
-    }
-    double[] recordedHz = new double[all.size()];
+    Pilot pilot = new Pilot(draft, tasks, stream, loops, trials, done -> progress.advanced(phase, done, loops + trials));
+    double[] counts = hardware.run(
+        NetworkSize.of(config, draft.model().plasticSynapses()),
+        backend -> pilot.countSpikes(backend, pilot.learn(backend, threads), threads));
+    double[] recordedHz = new double[neurons];
     double[] rowsHz = new double[config.time().targetRows()];
     for (int task = 0; task < tasks.size(); task++) {
-      for (int neuron = 0; neuron < all.size(); neuron++) {
+      for (int neuron = 0; neuron < neurons; neuron++) {
         targets.rates().draw(task, neuron, rowsHz);
         recordedHz[neuron] += Vectors.mean(rowsHz) / tasks.size();
       }
@@ -176,24 +179,50 @@ final class PilotTraining {
     double countedS = trials * config.time().trainDurationMs() / 1000;
     return MeasuredTransfers.populations(config, neuron -> draft.isTrained(neuron) && !Double.isNaN(recordedHz[neuron])).stream()
         .map(
-            neurons -> new Population(
-                neurons, config.population().isExcitatory(neurons[0]), Vectors.mean(Vectors.select(counter.counts, neurons)) / countedS,
-                Vectors.mean(Vectors.select(recordedHz, neurons))))
+            members -> new Population(
+                members, config.population().isExcitatory(members[0]), Vectors.mean(Vectors.select(counts, members)) / countedS,
+                Vectors.mean(Vectors.select(recordedHz, members))))
         .toList();
   }
 
-  /** Counts the spikes after a step. Threads can share it, because each has other neurons. */
-  private record SpikeCounter(int lastSkippedStep, double[] counts) implements SpikeObserver {
-    @Override
-    public boolean observes(int step) {
-      return step > lastSkippedStep;
+  /** Loops in which the tasks take turns, followed by trials with frozen weights. {@code progress}: gets the number of both so far. */
+  private record Pilot(Experiment draft, List<TaskTables> tasks, String stream, int loops, int trials, IntConsumer progress) {
+    /** Returns the network with the learned weights. */
+    NetworkModel learn(Backend backend, int threads) {
+      NetworkModel model = draft.model();
+      List<NeuronRange> ranges = new NeuronRange(0, model.neurons()).split(backend.partitions(threads));
+      LocalNetworkPart network = LocalNetworkPart.forTraining(backend, model, ranges, null);
+      for (int loop = 0; loop < loops; loop++) {
+        progress.accept(loop);
+        TrialInputs inputs = new RandomTrialInputs(draft.config(), model.constants(), stream, loop, tasks.get(loop % tasks.size()), 0);
+        network.run(TrialKind.TRAINING, inputs, TrialObserver.NONE);
+      }
+      SynapseTable learned = TableWeights.copyOf(model.plasticSynapses()).table();
+      for (int neuron = 0; neuron < model.neurons(); neuron++) {
+        network.learned().weights().copy(neuron, learned.weights(), learned.begin(neuron));
+      }
+      IntStream.range(0, ranges.size()).forEach(network::release);
+      return model.with(learned);
     }
 
-    @Override
-    public void stepped(int step, RangeView view) {
-      for (int spike = 0; spike < view.spikeCount(); spike++) {
-        counts[view.spikingNeuron(spike)]++;
-      }
+    /** Returns the number of spikes of each neuron after stim_off, in all trials together. */
+    double[] countSpikes(Backend backend, NetworkModel trained, int threads) {
+      List<ProbedTrial> frozen = IntStream.range(loops, loops + trials).mapToObj(trial -> {
+        TaskTables task = tasks.get(trial % tasks.size());
+        return new ProbedTrial(RandomTrialInputs.definition(draft.config(), stream, trial, task, false), Probes.SPIKES, 0, task.targets());
+      }).toList();
+      double[] counts = new double[trained.neurons()];
+      AtomicInteger done = new AtomicInteger(loops);
+      TrialSimulator simulator = backend.trials(trained, threads);
+      simulator.run(frozen, (trial, _) -> {
+        SimulatedSpikes spikes = trial.spikes();
+        synchronized (counts) {
+          Arrays.stream(spikes.neurons(), spikes.firstAfter(trained.time().stimOffStep()), spikes.size()).forEach(each -> counts[each]++);
+          progress.accept(done.incrementAndGet());
+        }
+      });
+      simulator.release();
+      return counts;
     }
   }
 }
