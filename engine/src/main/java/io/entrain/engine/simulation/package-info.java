@@ -24,6 +24,9 @@
  * <p>In each step, every partition updates its weights if an update is due, then its currents and potentials. Once in every synaptic
  * delay, and before every update of the weights, the threads meet at a barrier, and each partition delivers the spikes of the whole
  * network to its own neurons.
+ *
+ * <p>Training runs a {@link io.entrain.engine.simulation.LocalNetworkPart} through one trial at a time. Trials without learning go as a
+ * batch to a {@link io.entrain.engine.simulation.TrialSimulator}.
  */
 @NullMarked
 package io.entrain.engine.simulation;
