@@ -29,7 +29,6 @@ final class FloatFrozenWeights {
   private int[] targets;
   private int[] offsets;
 
-
   /** A row of zeros, followed by the segments. */
   private float[] weights;
 
