@@ -50,7 +50,7 @@ final class SignalFindings {
     } else {
       document.finding("Recurrence", "hidden neurons", Tone.PLAIN, bits(cut) + " without their synapses");
     }
-    if (!score.ahead().isEmpty()) {
+    if (!score.ahead().isEmpty() && score.glmGain().sign() > 0) { // a lead in signals that add nothing is noise
       document.note(
           "The units lead " + SafeText.list(score.ahead(), MAX_NAMES, SafeText::printableWords)
               + ", so the network gets these signals before they happen. They predict the activity, but need not cause it.");

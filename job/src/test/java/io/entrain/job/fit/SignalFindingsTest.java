@@ -2,8 +2,10 @@ package io.entrain.job.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.fit.signals.SignalScore.Difference;
+import io.entrain.result.Document;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,5 +25,18 @@ class SignalFindingsTest {
         List.of("flicker"), List.of());
 
     assertThat(SignalFindings.answer(score)).startsWith(first).contains(later);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.5, 1", "0.01, 0"})
+  void shouldNameALeadOnlyIfTheSignalsAddSomething(double gain, int notes) {
+    Difference difference = new Difference(gain, 0.02);
+    SignalScore score =
+        new SignalScore(60, 20, 0, gain, gain, null, difference, difference, new Difference(0, 0.02), List.of("hand"), List.of("hand"));
+    Document document = Document.of("", "");
+
+    SignalFindings.addTo(document, score, FitMethod.named("tiled").withSignals().orElseThrow());
+
+    assertThat(document.notes()).hasSize(notes);
   }
 }
