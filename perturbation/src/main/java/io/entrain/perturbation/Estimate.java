@@ -3,6 +3,7 @@ package io.entrain.perturbation;
 import io.entrain.engine.linalg.Vectors;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
@@ -18,12 +19,25 @@ public record Estimate(double mean, double error) {
 
   /** The mean of values, of which some may be NaN. */
   public static Estimate of(double[] values) {
-    double[] defined = Vectors.defined(values);
-    int count = defined.length;
+    // A scan has many thousands of short lists, so these loops use no streams. Their sums are compensated like those of a stream.
+    DoubleSummaryStatistics defined = new DoubleSummaryStatistics();
+    for (double value : values) {
+      if (!Double.isNaN(value)) {
+        defined.accept(value);
+      }
+    }
+    long count = defined.getCount();
     if (count == 0) {
       return UNKNOWN; // the NaN of 0 / 0 has other bits on other processors
     }
-    return new Estimate(Vectors.mean(defined), count < 2 ? Double.NaN : Math.sqrt(Vectors.scatter(defined) / (count - 1) / count));
+    double mean = defined.getSum() / count;
+    DoubleSummaryStatistics squares = new DoubleSummaryStatistics();
+    for (double value : values) {
+      if (!Double.isNaN(value)) {
+        squares.accept((value - mean) * (value - mean));
+      }
+    }
+    return new Estimate(mean, count < 2 ? Double.NaN : Math.sqrt(squares.getSum() / (count - 1) / count));
   }
 
   public static double[] means(Collection<Estimate> estimates) {

@@ -2,7 +2,6 @@ package io.entrain.perturbation;
 
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.perturbation.TrialPairs.Pair;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -65,6 +64,14 @@ public record GroupCounts(TimeBins bins, int neurons, double[][] alone, double[]
   }
 
   private Estimate rateHz(double[][] counts, int from, int to) {
-    return Estimate.of(Vectors.of(counts.length, pair -> Arrays.stream(counts[pair], from, to).sum() / bins.seconds(from, to) / neurons));
+    double[] ratesHz = new double[counts.length];
+    for (int pair = 0; pair < counts.length; pair++) {
+      double spikes = 0;
+      for (int bin = from; bin < to; bin++) {
+        spikes += counts[pair][bin];
+      }
+      ratesHz[pair] = spikes / bins.seconds(from, to) / neurons;
+    }
+    return Estimate.of(ratesHz);
   }
 }
