@@ -45,7 +45,7 @@ final class PtxCompilerIT {
   /** Two blocks with the 256 threads of a fitted network fit a multiprocessor, and so do two that draw inputs or reduce currents. */
   private static final int MAX_BATCH_REGISTERS = 128;
 
-  /** The four neurons of a thread fit into registers only in the kernel that fits use. The others keep some of them in the cache. */
+  /** The four neurons of a thread fit into registers only in the kernel that fits use, on Hopper. Otherwise, some are in the cache. */
   private static final String KERNEL_OF_FITS = "trials_lif_narrow_f32";
 
   private static final int MAX_TRIAL_STACK_BYTES = 768;
@@ -63,7 +63,7 @@ final class PtxCompilerIT {
     int kernels = 0;
     while (kernel.find()) {
       String name = kernel.group(1);
-      if (name.startsWith("trials_") && !name.equals(KERNEL_OF_FITS)) {
+      if (name.startsWith("trials_") && !(name.equals(KERNEL_OF_FITS) && architecture.equals("sm_90"))) {
         assertThat(Integer.parseInt(kernel.group(2))).as("stack of " + name).isLessThanOrEqualTo(MAX_TRIAL_STACK_BYTES);
       } else {
         assertThat(kernel.group(2)).as("stack of " + name).isEqualTo("0");
