@@ -103,8 +103,8 @@ public interface Backend {
   }
 
   /**
-   * As {@link #latencySeconds}, for all of some trials without learning together. Empty if they run one after the other. The device need not
-   * exist.
+   * As {@link #latencySeconds}, for all of some trials without learning together. Empty if they run one after the other. The device need
+   * not exist.
    */
   default OptionalDouble batchLatencySeconds(NetworkSize network, long trials) {
     return OptionalDouble.empty();
