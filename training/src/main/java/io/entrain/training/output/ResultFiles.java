@@ -175,14 +175,14 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
     Stream.of(
         TRAINING, TEST, TEST_FIGURES, OTHER_FIGURES, COMPARISON, COMPARISON_NOTES, MEAN_RATES, FIT, FOLD, ANALYSIS, AGREEMENT,
         spikes("spikes.h5"), spikes("spikes.npz"), spikes("spikes.nwb"), INTRACELLULAR, of("report.html", REPORT))
-        .forEach(results -> found.addAll(results.existingIn(directory)));
+        .forEach(results -> found.addAll(results.in(directory)));
     Path comparisons = directory.resolve("comparisons");
     namesIn(comparisons).filter(name -> name.matches("[0-9a-f]{16}.*")).map(comparisons::resolve).forEach(found::add);
     Path perturbations = directory.resolve("perturbations");
     namesIn(perturbations).filter(name -> name.endsWith("-scan.txt")).map(perturbations::resolve).forEach(found::add);
     namesIn(perturbations).filter(name -> name.matches(".+(\\.h5|-verdicts\\.csv)"))
         .map(name -> name.replaceFirst("(\\.h5|-verdicts\\.csv)$", "")).distinct().forEach(name -> {
-          List<Path> files = perturbation(name).existingIn(perturbations);
+          List<Path> files = perturbation(name).in(perturbations);
           found.addAll(files);
           if (!files.isEmpty() && Files.isDirectory(perturbations.resolve(name))) {
             found.add(perturbations.resolve(name));
@@ -199,16 +199,6 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   private static Stream<String> namesIn(Path folder) {
     return Files.isDirectory(folder) ? Directories.names(folder).stream() : Stream.empty();
-  }
-
-  private List<Path> existingIn(Path folder) {
-    List<Path> own = new ArrayList<>();
-    forEachIn(folder, List.of(FigureKind.values()), (file, kind) -> {
-      if (kind.isAt(file)) {
-        own.add(file);
-      }
-    });
-    return own;
   }
 
   /** Results that consist of one file. */
