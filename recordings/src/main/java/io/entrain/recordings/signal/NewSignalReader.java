@@ -94,10 +94,10 @@ public record NewSignalReader(SignalLayout layout, List<float[]> learned) {
     List<String> wanted = signal.channels();
     float[] values = cut.values().getFirst();
     SignalKind kind = cut.reading().kind();
-    boolean occasional = kind == SignalKind.EVENTS || kind == SignalKind.INTERVALS;
-    boolean none = occasional && IntStream.range(0, values.length).allMatch(i -> values[i] == 0);
+    boolean eventsOrIntervals = kind == SignalKind.EVENTS || kind == SignalKind.INTERVALS;
+    boolean none = eventsOrIntervals && IntStream.range(0, values.length).allMatch(i -> values[i] == 0);
     boolean unnamed = given.size() == wanted.size() && (given.size() == 1 || isNumbered(given) || isNumbered(wanted));
-    boolean named = wanted.containsAll(given) && (occasional || given.size() == wanted.size());
+    boolean named = wanted.containsAll(given) && (eventsOrIntervals || given.size() == wanted.size());
     if (!none && !unnamed && !named) {
       throw source.refusal(
           (signal.events() ? "must be a list of events of these kinds: " : "must be a time series with these channels: ")
