@@ -31,9 +31,9 @@ class TrialPrediction:
     neuron in the recording. ``signals``: those of these trials, as :meth:`Recording.signals` gives them.
 
     ``units``: a table with the ``unit_id`` of each neuron, its ``spikes`` in these trials, and its bits per spike in the ``network``, the
-    ``glm`` and the ``psth``. ``filters``: for each signal, its ``channels``, and the ``weights`` (neurons, lags, channels) of the GLM at
+    ``glm`` and the ``psth``. ``filters``: for each signal, its ``channels``, and the ``weights`` (neurons, lags, channels) at
     ``lags_s`` after the signal. A weight is the change of the natural logarithm of the rate after one event, or after a time series was
-    higher by one standard deviation for 5 ms.
+    higher by one standard deviation for 5 ms, in the mean of all conditions. A filter has only the lobes that stand out of the noise.
 
     The score of the fit follows from these arrays:
 

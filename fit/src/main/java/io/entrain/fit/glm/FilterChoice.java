@@ -42,7 +42,7 @@ final class FilterChoice {
   private final SignalLayout layout;
   private final List<SignalTrial> trials;
 
-  private FilterChoice(Glm glm) {
+  FilterChoice(Glm glm) {
     this.glm = glm;
     trials = glm.trials.stream().flatMap(List::stream).toList();
     layout = glm.code.layout();
@@ -159,13 +159,18 @@ final class FilterChoice {
     return List.of(lowest, Math.clamp(mean, lowest + least, highest - least), highest);
   }
 
+  /** The standard deviation of a channel. */
+  double deviation(int column) {
+    return Math.sqrt(Vectors.variance(courses(column).stream().flatMapToDouble(Arrays::stream).toArray()));
+  }
+
   private List<double[]> courses(int column) {
     return Arrays.stream(Vectors.evenlySpaced(trials.size(), MAX_TRIALS)).mapToObj(trial -> trials.get(trial).course(layout, column))
         .toList();
   }
 
   /** The spacing of the cosines of a signal: what its fastest channel and the bins can resolve. */
-  private int spacing(int signal) {
+  int spacing(int signal) {
     int ofBins = (int) Math.ceil(layout.timing().binWidthS() / COSINES_IN_BIN / SignalLayout.STEP_S - 1e-6);
     return Math.clamp(Math.max(ofBins, columns(signal).map(this::correlationSteps).min().orElseThrow()), 1, MAX_SPACING);
   }

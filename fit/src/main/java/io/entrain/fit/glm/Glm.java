@@ -2,12 +2,14 @@ package io.entrain.fit.glm;
 
 import static io.entrain.fit.glm.Predictors.TILE;
 
+import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalFeatures;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -52,7 +54,7 @@ final class Glm {
   final double explained;
 
   /** The penalty of each feature. */
-  private final double[] featurePenalties;
+  final double[] featurePenalties;
 
   /** {@code trials} and {@code neurons}: those of each session. */
   Glm(SignalCode code, List<List<SignalTrial>> trials, List<int[]> neurons) {
@@ -88,6 +90,12 @@ final class Glm {
     return Vectors.of(penalties.length, set -> excluded.test(code.features().get(set)) ? PenaltySearch.EXCLUDED : penalties[set]);
   }
 
+  /** The numbers of the features in some sets. */
+  int[] indices(Predicate<SignalFeatures> chosen) {
+    List<SignalFeatures> sets = code.features().stream().flatMap(each -> Collections.nCopies(each.size(), each).stream()).toList();
+    return Indices.where(sets.size(), i -> chosen.test(sets.get(i)));
+  }
+
   boolean isLeftOut(SignalFeatures features) {
     return features.aheadS() > 0 && !ahead[features.signal()];
   }
@@ -103,7 +111,7 @@ final class Glm {
   }
 
   /** The expected counts of the units of a tile in the bins of a block. */
-  private double[] expected(SessionSamples.Block block, double[] means, double[] ofTile) {
+  double[] expected(SessionSamples.Block block, double[] means, double[] ofTile) {
     Exponential link = new Exponential(means, sampling.parts());
     double[] ofParts = block.predictors().times(ofTile);
     Arrays.setAll(ofParts, i -> link.expected(i % TILE, ofParts[i]));

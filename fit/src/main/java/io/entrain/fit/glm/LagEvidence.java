@@ -52,11 +52,7 @@ final class LagEvidence {
 
     /** Adds a block of bins. {@code cosines}: their values in each bin. {@code residuals}: by tile. */
     void add(int half, double[][] cosines, List<double[]> residuals) {
-      Predictors transposed = Predictors.of(Arrays.stream(cosines).map(row -> {
-        double[] withConstant = Arrays.copyOf(row, gram.length);
-        withConstant[row.length] = 1;
-        return withConstant;
-      }).toArray(double[][]::new)).transposed();
+      Predictors transposed = Predictors.withConstant(cosines).transposed();
       double[][] own = Predictors.gram(List.of(transposed), gram.length);
       IntStream.range(0, gram.length).forEach(row -> Vectors.addScaled(gram[row], own[row], 1));
       IntStream.range(0, residuals.size()).forEach(tile -> transposed.addProduct(residuals.get(tile), products[half][tile]));

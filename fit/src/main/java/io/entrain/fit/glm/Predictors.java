@@ -53,6 +53,15 @@ public final class Predictors {
     return matrix;
   }
 
+  /** The same with a further column of ones. */
+  static Predictors withConstant(double[][] dense) {
+    return of(Arrays.stream(dense).map(row -> {
+      double[] longer = Arrays.copyOf(row, row.length + 1);
+      longer[row.length] = 1;
+      return longer;
+    }).toArray(double[][]::new));
+  }
+
   /** The inverse of a symmetric matrix after penalties were added to its diagonal. */
   public static Predictors inverse(double[][] gram, double[] penalties) {
     double[][] matrix = Arrays.stream(gram).map(double[]::clone).toArray(double[][]::new);

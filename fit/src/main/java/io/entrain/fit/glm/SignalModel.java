@@ -35,6 +35,7 @@ public final class SignalModel {
   private final List<int[]> neurons;
   private final List<List<double[]>> weights;
   private final double[] meanRatesHz;
+  private final List<SignalFilter> filters;
 
   /** Fits the regression. Without {@code withSignals}, it has only the time and the condition, and so is a smoothed PSTH. */
   public SignalModel(TrainingSet training, boolean withSignals) {
@@ -49,6 +50,7 @@ public final class SignalModel {
     sampling = glm.sampling;
     used = code.select(each -> each.signal() >= 0 && !glm.isLeftOut(each));
     weights = glm.weights.get();
+    filters = SignalFilter.all(glm, units);
     meanRatesHz = new double[units];
     for (SessionSamples session : glm.sessions) {
       for (int unit = 0; unit < session.neurons.length; unit++) {
@@ -113,7 +115,7 @@ public final class SignalModel {
 
   /** The filters of all units for each channel of each signal, in the order of the layout. */
   public List<SignalFilter> filters() {
-    return SignalFilter.all(code, trials, this::drives);
+    return filters;
   }
 
   /** The mean rates of all units in the bins of a trial, {@code [bin][unit]}. */

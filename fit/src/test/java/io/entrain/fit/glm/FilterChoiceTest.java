@@ -2,6 +2,7 @@ package io.entrain.fit.glm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.entrain.comparison.SpikeTrains;
 import io.entrain.engine.linalg.Vectors;
@@ -10,8 +11,10 @@ import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.Lags;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,9 +38,30 @@ class FilterChoiceTest {
       return model.filters().getFirst().weights()[unit][SignalLayout.MARGIN + lag];
     }
 
+    /** The lag of the largest weight in the direction of the unit's sign. */
+    int peak(int unit) {
+      return lags().boxed().max(Comparator.comparingDouble(lag -> (1 - 2 * unit) * weight(unit, lag))).orElseThrow();
+    }
+
+    /** The largest size of a weight at some lags, as a share of that at the peak. */
+    double largest(int unit, IntPredicate chosen) {
+      return lags().filter(chosen).mapToDouble(lag -> Math.abs(weight(unit, lag) / weight(unit, peak(unit)))).max().orElseThrow();
+    }
+
     List<Lags> inputLags() {
       return model.copies().features().stream().flatMap(each -> each.filter().stream()).toList();
     }
+  }
+
+  private static IntStream lags() {
+    return IntStream.rangeClosed(-SignalLayout.MARGIN, SignalLayout.MARGIN);
+  }
+
+  /** Noise with a standard deviation of about 1, which changes within some hundred ms. */
+  private double[] slow() {
+    double[] flicker = flicker();
+    double[] once = Vectors.of(LENGTH, step -> mean(flicker, step, 0, 40));
+    return Vectors.of(LENGTH, step -> 5.5 * mean(once, step, 0, 40));
   }
 
   /** Frames of 10 ms that are -1 or 1. */
@@ -53,9 +77,14 @@ class FilterChoiceTest {
 
   /** {@code drive}: the change of the log rate of the first unit in a step of the signal. */
   private Fit fit(double[] signal, boolean events, IntToDoubleFunction drive) {
+    return fit(signal, events, drive, step -> -drive.applyAsDouble(step));
+  }
+
+  private Fit fit(double[] signal, boolean events, IntToDoubleFunction drive, IntToDoubleFunction second) {
     SignalLayout layout = new SignalLayout(List.of(new SignalLayout.Signal("signal", events, List.of("x"))), new Timing(0, 0.02, 50));
-    double[][] ratesHz = IntStream.range(0, LENGTH).mapToDouble(drive)
-        .mapToObj(own -> new double[] {MEAN_HZ * Math.exp(own), MEAN_HZ * Math.exp(-own)}).toArray(double[][]::new);
+    double[][] ratesHz = IntStream.range(0, LENGTH)
+        .mapToObj(step -> new double[] {MEAN_HZ * Math.exp(drive.applyAsDouble(step)), MEAN_HZ * Math.exp(second.applyAsDouble(step))})
+        .toArray(double[][]::new);
     List<SignalTrial> trials = IntStream.range(0, TRIALS).mapToObj(row -> trial(row, layout, signal, ratesHz)).toList();
     List<SignalTrial> training = trials.subList(HELD_OUT, TRIALS);
     Glm unfiltered = new Glm(FeatureChoice.of(layout, training, 1), List.of(training), List.of(new int[] {0, 1}));
@@ -148,6 +177,53 @@ class FilterChoiceTest {
     Fit fit = fit(smooth, false, step -> 2.5 * mean(smooth, step, 37, 1));
     assertThat(fit.share).isGreaterThan(0.88);
     assertThat(fit.inputLags()).isNotEmpty().allMatch(lags -> lags.spacing() > 1);
+  }
+
+  @Test
+  void shouldShowNoPeakAtTheLagOfAnotherUnit() {
+    double[] flicker = flicker();
+    Fit fit = fit(flicker, false, step -> 1.2 * mean(flicker, step, -1, 4), step -> -1.2 * mean(flicker, step, 30, 4));
+    assertThat(fit.largest(0, lag -> Math.abs(lag) > 8)).isLessThan(0.05);
+    assertThat(fit.largest(1, lag -> Math.abs(lag - 31) > 8)).isLessThan(0.05);
+  }
+
+  @Test
+  void shouldShowNothingForAUnitThatIgnoresEventsButChangesSlowly() {
+    double[] clicks = Vectors.of(LENGTH, _ -> random.nextDouble() < 0.015 ? 1 : 0);
+    double[] slow = slow();
+    Fit fit = fit(clicks, true, step -> 8 * mean(clicks, step, 40, 5), step -> 0.5 * slow[step]);
+    assertThat(fit.peak(0)).isBetween(40, 44);
+    assertThat(lags().mapToDouble(lag -> fit.weight(1, lag))).containsOnly(0.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-18, 6, 34})
+  void shouldShowOnePeakAtTheLatencyOfASlowSignal(int latency) {
+    double[] slow = slow();
+    Fit fit = fit(slow, false, step -> 0.7 * mean(slow, step, latency, 1));
+    for (int unit : new int[] {0, 1}) {
+      int peak = fit.peak(unit);
+      assertThat(peak).isCloseTo(latency, within(4));
+      assertThat(lags().skip(1)).allMatch(
+          lag -> (lag <= peak ? 1 : -1) * (Math.abs(fit.weight(unit, lag)) - Math.abs(fit.weight(unit, lag - 1))) >= 0);
+      assertThat(Math.abs(lags().mapToDouble(lag -> fit.weight(unit, lag)).sum())).isCloseTo(0.75, within(0.2));
+    }
+  }
+
+  @Test
+  void shouldShowNoLeadForUnitsThatCountEventsWhoseRateDiffersBetweenTrials() {
+    double[] clicks = Vectors.of(LENGTH, step -> random.nextDouble() < (step / STEPS % 4 < 2 ? 0.02 : 0.12) ? 1 : 0);
+    Fit fit = fit(clicks, true, step -> 0.12 * 120 * (mean(clicks, step, 1, 120) - 0.07));
+    assertThat(fit.weight(0, 40)).isCloseTo(0.12, within(0.04));
+    assertThat(fit.largest(0, lag -> lag < -20)).isLessThan(0.15);
+  }
+
+  @Test
+  void shouldShowBothLobesOfAResponseToTheChangesOfASlowSignal() {
+    double[] slow = slow();
+    Fit fit = fit(slow, false, step -> mean(slow, step, 10, 1) - mean(slow, step, 30, 1));
+    assertThat(fit.weight(0, 5)).isPositive();
+    assertThat(fit.weight(0, 35)).isCloseTo(-fit.weight(0, 5), withinPercentage(40));
   }
 
   @Test

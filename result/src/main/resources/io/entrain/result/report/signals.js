@@ -115,8 +115,10 @@ const Filters = ({ unit }) => {
   })), [unit]);
   return html`<div class="charts" id="filters">${charts.map(chart => html`<${Chart} ...${chart} y="change of ln(rate)" marks=${[0]}
     range=${(_, low, high) => uPlot.rangeNum(Math.min(0, low ?? 0), Math.max(0, high ?? 0), .1, true)} height=${200} />`)}</div>
-    <p class="soft caption">A filter says how the GLM changes the rate after one event, or after a pulse that raises a time series by one
-      standard deviation for 5 ms. Before time 0, the unit leads the signal. It shows only the linear part of a tuning curve.</p>`;
+    <p class="soft caption">A filter says how the rate changes after one event, or after a pulse that raises a time series by one
+      standard deviation for 5 ms. Before time 0, the unit leads the signal. Only lobes beyond 4.5 standard errors are drawn, and they
+      are no sharper than the signal can show. A flat line does not rule out a response that is weak, that is not linear, or whose sign
+      differs between conditions.</p>`;
 };
 
 /** The units from the highest score of the network to the lowest. */
