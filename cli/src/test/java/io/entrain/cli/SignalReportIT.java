@@ -78,6 +78,15 @@ class SignalReportIT {
   }
 
   @Test
+  void shouldNeitherPrintNorDrawMeanTargetsInATest() {
+    Path fit = study.resolve("fold2-seed1");
+    assertThat(CommandRun.succeed("test", fit, "-n", 2, "--output", "json")).contains("rate_hz").doesNotContain("correlation", "explained");
+    CommandRun.succeed("plot", fit);
+    assertThat(fit).isDirectoryContaining("glob:**/test-raster-*")
+        .isDirectoryNotContaining("glob:**/{test-syninput,test-psth,test-fit,test-population,test-neurons,typical-neurons}*");
+  }
+
+  @Test
   void shouldShowTheBitsOfEachFold() throws IOException, InterruptedException {
     try (Browser page = report(study)) {
       assertThat(printed.replaceAll("\\s+", " ")).contains(page.evaluate("document.getElementById('answer').innerText.split(' by ')[0]"));

@@ -26,7 +26,7 @@ public final class TestOutput extends JobConsole {
     TestResults results = result.results();
     Document document = result.document();
     show(document, directory, Map.of());
-    printJson(IntStream.range(0, results.tasks().size()).mapToObj(task -> fields(results, task)).toList(), result.warnings(), document);
+    printJson(IntStream.range(0, results.tasks().size()).mapToObj(task -> fields(result, task)).toList(), result.warnings(), document);
     printFiles(result.files());
     if (format != null) {
       printFiles(during("drawing figures", () -> DirectoryFigures.drawTest(results, directory, format)));
@@ -34,16 +34,19 @@ public final class TestOutput extends JobConsole {
   }
 
   /** The result of one condition as JSON; most fields have the names of datasets in {@code test.h5}. */
-  private static Map<String, Object> fields(TestResults results, int task) {
+  private static Map<String, Object> fields(TestJob.Result result, int task) {
+    TestResults results = result.results();
     TestCorrelations correlations = results.correlations().get(task);
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("task", task + 1);
     fields.put("trials", results.trials());
     fields.put("checkpoint_loop", results.checkpointLoop());
     fields.put("rate_hz", results.tasks().get(task).meanRateHz());
-    fields.put("correlation_trial", TestCorrelations.Summary.of(correlations.singleTrials()));
-    fields.put("correlation_mean", TestCorrelations.Summary.of(correlations.meanOfTrials()));
-    fields.put("explained", correlations.explainedShare());
+    if (result.signals() == TestJob.Signals.NONE) {
+      fields.put("correlation_trial", TestCorrelations.Summary.of(correlations.singleTrials()));
+      fields.put("correlation_mean", TestCorrelations.Summary.of(correlations.meanOfTrials()));
+      fields.put("explained", correlations.explainedShare());
+    }
     fields.put("excitation", mean(TestJob.balance(results, task, false).excitation()));
     fields.put("inhibition", mean(TestJob.balance(results, task, false).inhibition()));
     return fields;

@@ -97,6 +97,12 @@ public final class SweepJob implements SweepListener {
     combinations.stream().filter(folder::needsLongerLeadIn).forEach(
         each -> reporter
             .warn(each.name() + ": needs a longer lead-in than the fit has chosen, so stim_off is about 1000 ms in this network"));
+    if (!FitMethod.of(network.config()).learnsMeanResponses()) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "A sweep scores means over trials, so networks with signals get no score. To compare them by their bits per spike, "
+              + "cross-validate with each setting.");
+    }
     Optional<RecordedVariability> variability = ownSources ? RecordedVariability.read(directory) : Optional.empty();
     SweepSteps steps = new SweepStages(
         reporter.context().sharedBy(Math.min(threads, networks)), options, provenance, variability, StoredDesign.overridesOf(network),

@@ -1,8 +1,10 @@
 package io.entrain.job.variant;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.List;
 
 /**
  * What became of one network of a sweep. Measures are those of {@code entrain test}, averaged over tasks; NaN unless it is complete.
+ * A network with signals has only a rate, because each of its trials has other targets.
  *
  * @param reason why it is not complete, in one line; otherwise empty
  * @param loops number of loops that it was trained for
@@ -50,11 +53,13 @@ public record NetworkResult(
 
   /** A network that was tested. Its scores are those of the trained tasks, so that no predicted stimulation helps to select it. */
   static NetworkResult complete(Combination combination, Path directory, TestResults test) {
-    List<TestCorrelations> trained = ExperimentDirectory.open(directory).files().ofTrainedTasks(test.correlations());
+    ExperimentFiles files = ExperimentDirectory.open(directory).files();
+    List<TestCorrelations> trained = files.ofTrainedTasks(test.correlations());
+    boolean means = FitMethod.of(files.config()).learnsMeanResponses();
     return new NetworkResult(
         combination, directory, State.COMPLETE, "", test.checkpointLoop(), test.trials(),
         Vectors.mean(test.tasks(), TestResults.Task::meanRateHz),
-        Vectors.mean(trained, task -> TestCorrelations.Summary.of(task.meanOfTrials()).mean()),
-        Vectors.mean(trained, TestCorrelations::explainedShare), NetworkReleases.of(directory));
+        means ? Vectors.mean(trained, task -> TestCorrelations.Summary.of(task.meanOfTrials()).mean()) : Double.NaN,
+        means ? Vectors.mean(trained, TestCorrelations::explainedShare) : Double.NaN, NetworkReleases.of(directory));
   }
 }

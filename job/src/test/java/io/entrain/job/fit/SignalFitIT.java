@@ -22,11 +22,13 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.PerturbJob;
 import io.entrain.job.TestJob;
+import io.entrain.job.sweep.SweepJob;
 import io.entrain.request.CompareRequest;
 import io.entrain.request.EmbedRequest;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.request.PerturbRequest;
+import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
 import io.entrain.result.table.PredictedTrials;
 import io.entrain.result.table.PredictedTrialsFile;
@@ -185,6 +187,17 @@ class SignalFitIT {
     assertThat(result.document().orElseThrow().answer()).contains("no held-out score");
     assertThat(stored.trials()).isEmpty();
     assertThat(stored.filters()).extracting(SignalFilter::channel).containsExactly("left", "right");
+  }
+
+  @Test
+  void shouldNotScoreASweepByMeanTargets() {
+    SweepRequest request = populateCommand(new SweepRequest(), folder.resolve("tiled").toString(), "--seeds=1", "-n=2", "--ntrials=2");
+    SweepJob.Result sweep = SweepJob.run(request, JobContext.local(1, JobListener.NONE));
+
+    assertThat(sweep.networks().getFirst().rateHz()).isPositive();
+    assertThat(sweep.networks().getFirst().explained()).isNaN();
+    assertThat(sweep.networks().getFirst().correlation()).isNaN();
+    assertThat(sweep.warnings()).anyMatch(warning -> warning.message().contains("cross-validate"));
   }
 
   @Test

@@ -3,7 +3,9 @@ package io.entrain.result.figure;
 import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.SafeText;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.result.Attachment;
 import io.entrain.result.CsvTable;
 import io.entrain.result.Figure;
@@ -11,6 +13,7 @@ import io.entrain.result.Grid;
 import io.entrain.result.Panel;
 import io.entrain.result.table.ScoreTables;
 import io.entrain.result.table.TrialTables;
+import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.SmoothedRates;
 import io.entrain.training.metrics.TestResults;
 import java.nio.file.Path;
@@ -51,19 +54,29 @@ public final class TestFigures {
     drawn = neurons == null && shown.length > 0 ? SmoothedRates.bestFirst(results, positions(results, shown)) : listed;
   }
 
+  /** Whether means over the trials of a test can be compared with targets. With signals, each trial has its own. */
+  public static boolean comparesMeans(Path directory) {
+    return !ExperimentDirectory.isInitialised(directory)
+        || FitMethod.of(ConfigLoader.inspect(directory).experiment()).learnsMeanResponses();
+  }
+
   /** All files of the test in a data directory. */
   public List<Attachment> all(Path directory) {
+    boolean means = comparesMeans(directory);
     List<Attachment> files = new ArrayList<>();
     for (int index = 0; index < results.tasks().size(); index++) {
       int task = index;
       NeuronFigures of = new NeuronFigures(results, null, task);
-      files.addAll(pair("syninput", "Target and " + of.currentName(), of, of::current, () -> TrialTables.currents(results, task, listed)));
+      if (means) {
+        String title = "Target and " + of.currentName();
+        files.addAll(pair("syninput", title, of, of::current, () -> TrialTables.currents(results, task, listed)));
+      }
       files.addAll(pair("raster", "Spikes", of, of::raster, () -> TrialTables.spikes(results, task, listed)));
       if (!results.tasks().get(task).sources().isEmpty()) {
         files.addAll(pair("sources", "Plastic current by area", of, of.sources(), () -> TrialTables.sources(results, task, listed)));
       }
     }
-    results.overview().rates().ifPresent(rates -> {
+    results.overview().rates().filter(_ -> means).ifPresent(rates -> {
       files.add(Attachment.figure(() -> NetworkFigures.population(results, rates)));
       files.add(Attachment.table("test-population", () -> TrialTables.population(results, rates)));
     });
@@ -71,11 +84,13 @@ public final class TestFigures {
       files.add(Attachment.figure(() -> NetworkFigures.weights(weights, results.recordedRates())));
       files.add(Attachment.table("test-weights", () -> TrialTables.weights(weights)));
     });
-    if (!results.correlations().isEmpty()) {
+    if (means && !results.correlations().isEmpty()) {
       files.add(Attachment.figure(() -> NetworkFigures.fit(results)));
       files.addAll(ScoreTables.of(results));
     }
-    files.addAll(psths(ComparedRates.heldOut(directory, results).orElse(null)));
+    if (means) {
+      files.addAll(psths(ComparedRates.heldOut(directory, results).orElse(null)));
+    }
     return files;
   }
 
