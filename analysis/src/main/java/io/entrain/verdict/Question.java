@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
  * @param sources the neurons that are silenced or driven, or that lose some of their outputs
  * @param isLikeLight false if it changes inputs, or cuts only a part of what the sources send to the other units. A stimulation does not
  *     tell which of their paths carries its effect. Nor does it tell the effect of a current that differs between neurons or times
+ * @param fromMs the beginning of the part of it that lies in the recorded window
  * @param units the number of neurons, the first ones, that are not hidden
  */
 record Question(Change change, BitSet sources, boolean isLikeLight, double fromMs, double toMs, int units) {
@@ -26,6 +27,7 @@ record Question(Change change, BitSet sources, boolean isLikeLight, double fromM
     int[] others = Indices.where(results.recordedNeurons(), unit -> !sources.get(unit));
     boolean isLikeLight = !sources.isEmpty() && (cut == null || sources.stream().allMatch(source -> cut.fraction(source, others) == 1));
     isLikeLight &= !(results.choice().change() instanceof Change.Drive drive && drive.pattern() != null);
-    return new Question(results.choice().change(), sources, isLikeLight, results.fromMs(), results.toMs(), results.recordedNeurons());
+    double fromMs = Math.max(0, results.fromMs());
+    return new Question(results.choice().change(), sources, isLikeLight, fromMs, results.toMs(), results.recordedNeurons());
   }
 }

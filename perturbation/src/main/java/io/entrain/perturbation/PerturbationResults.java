@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  * @param trials number of pairs of trials of each task
  * @param weights the weights that were tested
  * @param bins the bins of all results over time
- * @param fromMs when it begins, ms after the end of the stimulus; not before the first bin, unless it also ends before this bin
+ * @param fromMs when it begins, ms after the end of the stimulus. One that was given no beginning counts from the first bin, if it
+ *     lasts until then
  * @param toMs when it ends
  * @param groups the effects on groups of neurons; the first one has all on which the effect is measured
  * @param sessions the units of each session, if they have this column

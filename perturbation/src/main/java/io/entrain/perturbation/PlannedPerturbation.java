@@ -176,7 +176,8 @@ record PlannedPerturbation(
   /** As {@link PerturbationResults#fromMs}. */
   double fromMs(TimeConfig time) {
     double beginMs = (first - 1 - time.stimOffStep()) * time.dtMs();
-    return toMs(time) > 0 ? Math.max(0, beginMs) : beginMs;
+    boolean hasOnset = choice.fromMs() != null && inputs.isEmpty();
+    return hasOnset || toMs(time) <= 0 ? beginMs : Math.max(0, beginMs);
   }
 
   double toMs(TimeConfig time) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,6 +47,14 @@ class PerturbationRunnerTest {
 
   private static PerturbationOptions pairs(int trials, int threads) {
     return new PerturbationOptions(trials, 0, null, threads, null, null, null, null);
+  }
+
+  @Test
+  void shouldReportABeginningBeforeTheWindowAsItWasSimulated() throws IOException {
+    new SmallExperiment(directory, FEED_FORWARD).init();
+    Change change = new Change.Silence("10%");
+    assertThat(test(change, -20.0, 100.0, pairs(2, 1)).title(Optional.empty())).isEqualTo("silence 10%, -0.02 to 0.1 s");
+    assertThat(test(change, null, null, pairs(2, 1)).title(Optional.empty())).isEqualTo("silence 10%, 0 to 0.2 s");
   }
 
   @Test
