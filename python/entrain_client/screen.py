@@ -24,23 +24,26 @@ class Screen:
     ``change_hz`` and ``change_error_hz`` (perturbed neurons, units): the change of the rate while the perturbation lasts, on average over
     the conditions, and its standard error over pairs of trials. A row has what :meth:`Experiment.perturb` gives for its neuron, including
     the change of this neuron itself. ``neurons``: the perturbed neuron of each row, and ``perturbed_ids``: its id. ``unit_ids``: the id of
-    each column; hidden neurons have no column. ``rates_hz`` (units): the rates without a perturbation. ``mean_change_hz`` and
-    ``mean_change_error_hz`` (perturbed neurons): the mean change of all other units.
+    each column; hidden neurons have no column. ``rates_hz`` (perturbed neurons, units): the rates without the perturbation, in the
+    same pairs of trials as the changes. ``mean_change_hz`` and ``mean_change_error_hz`` (perturbed neurons): the mean change of all other
+    units.
 
     ``found`` (perturbed neurons, units): whether an effect stands out from the noise, at a false discovery rate of 5 % in the whole screen.
     Judge by this, and not by the errors, of which many are exceeded by chance. ``p_value`` and ``q_value``: the p-value of each effect, and
     the lowest false discovery rate at which it is found. ``zero_by_construction``: whether no synapses lead from the neuron to the unit, so
     that the change of 0 is no measurement. These effects, and that of a neuron on itself, have NaN as their p-value.
 
-    ``name``: that of its files. ``pairs``: the number of pairs of trials of each condition. ``during_s``: the beginning and the end of the
-    perturbations, in seconds after the alignment event. ``warnings``: each with a ``kind`` and a ``message``. ``document``: the
-    :class:`Document` with the answer and the largest effects.
+    ``name``: that of its files. ``pairs``: the number of pairs of trials of each condition. ``event_pairs`` (perturbed neurons,
+    conditions): how many of them have a population event, and are left out. ``during_s``: the beginning and the end of the perturbations,
+    in seconds after the alignment event. ``warnings``: each with a ``kind`` and a ``message``. ``document``: the :class:`Document` with
+    the answer and the largest effects.
     """
 
     def __init__(self, file: Path, aligned: alignment.Alignment) -> None:
         with h5py.File(file, "r") as source:
             self.pairs = int(source.attrs["trials"])
             self.neurons: np.ndarray = by_index(source["screened"][:])
+            self.event_pairs: np.ndarray = source["event_pairs"][:]
             self.rates_hz: np.ndarray = source["rate_hz"][:]
             self.change_hz: np.ndarray = source["change_hz"][:]
             self.change_error_hz: np.ndarray = source["change_error_hz"][:]
@@ -55,8 +58,9 @@ class Screen:
             self.document = Document(stored_json(source["document"]))
             (self._title,) = texts(source["titles"])
         self.name = file.stem
-        ids = np.asarray(aligned.unit_ids(len(self.rates_hz) + aligned.hidden))
-        self.unit_ids: np.ndarray = by_id(ids[: len(self.rates_hz)])
+        units = self.change_hz.shape[1]
+        ids = np.asarray(aligned.unit_ids(units + aligned.hidden))
+        self.unit_ids: np.ndarray = by_id(ids[:units])
         # Feed-forward neurons have no ids, so a screen with any of them has numbers from 0.
         self.perturbed_ids: np.ndarray = by_id(ids[self.neurons]) if self.neurons.max() < len(ids) else self.neurons
 
@@ -87,7 +91,7 @@ class Screen:
         names = ("change_hz", "change_error_hz", "p_value", "q_value", "found", "zero_by_construction")
         labels = Record(
             perturbed_neuron=self.neurons[row], perturbed_id=self.perturbed_ids[row], neuron=unit, unit_id=self.unit_ids[unit],
-            rate_hz=self.rates_hz[unit])
+            rate_hz=self.rates_hz.ravel())
         return Record(labels, **{name: getattr(self, name).ravel() for name in names}).to_pandas()
 
     def plot(self, ax: Any = None, *, noise: bool = False) -> "Figure":

@@ -71,7 +71,7 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
         .forEach(
             cell -> document.findings().add(
                 name(screen.rows().get(cell.row()).neuron()), name(cell.unit()),
-                Words.format("%.2f", screen.ratesHz()[cell.unit()]), EffectRows.hz(screen.changeHz(cell.row(), cell.unit()))));
+                Words.format("%.2f", screen.rateHz(cell.row(), cell.unit())), EffectRows.hz(screen.changeHz(cell.row(), cell.unit()))));
     if (found.size() > MAX_ROWS) {
       document.findings().say("These are the " + MAX_ROWS + " largest of them.");
     }
@@ -99,6 +99,12 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
     document.note(
         "An effect that does not stand out may still be there. With %d pairs in each condition, %s; more trials find more."
             .formatted(screen.trials(), noise));
+    int[] leftOut = screen.rows().stream().mapToInt(row -> IntStream.of(row.eventPairs()).sum()).filter(pairs -> pairs > 0).toArray();
+    if (leftOut.length > 0) {
+      document.note(
+          "For %d of the perturbed neurons, up to %d of the %d pairs are left out, because they have a population event.".formatted(
+              leftOut.length, IntStream.of(leftOut).max().orElseThrow(), screen.trials() * screen.rows().getFirst().eventPairs().length));
+    }
     if (screen.measured() == TimeBins.Period.AFTER) {
       document.note("The perturbations end within the stimulus, so these are the mean changes after the stimulus.");
     }
@@ -122,7 +128,7 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
     for (Cell cell : found) {
       int perturbed = screen.rows().get(cell.row()).neuron();
       table.add(
-          perturbed + 1, id(perturbed), cell.unit() + 1, id(cell.unit()), screen.ratesHz()[cell.unit()],
+          perturbed + 1, id(perturbed), cell.unit() + 1, id(cell.unit()), screen.rateHz(cell.row(), cell.unit()),
           screen.changeHz(cell.row(), cell.unit()), screen.qValues()[cell.row()][cell.unit()]);
     }
     return table;

@@ -7,13 +7,15 @@ import java.util.List;
 /**
  * By how many spikes the trials of some pairs differ in a period, for each neuron.
  *
+ * @param alone the spikes in the trials without the perturbation
  * @param sums the differences, summed over the pairs
  * @param squares the sums of their squares
  * @param seconds the duration of the period
  */
-record CountDifferences(int pairs, long[] sums, long[] squares, double seconds) {
+record CountDifferences(int pairs, long[] alone, long[] sums, long[] squares, double seconds) {
   /** The differences in the bins from {@code from} to {@code to - 1}. */
   static CountDifferences of(List<Pair> pairs, int neurons, TimeBins bins, int from, int to) {
+    long[] undisturbed = new long[neurons];
     long[] sums = new long[neurons];
     long[] squares = new long[neurons];
     for (Pair pair : pairs) {
@@ -21,11 +23,17 @@ record CountDifferences(int pairs, long[] sums, long[] squares, double seconds) 
       int[] alone = pair.alone().spikes(from, to);
       for (int neuron = 0; neuron < neurons; neuron++) {
         long difference = changed[neuron] - alone[neuron];
+        undisturbed[neuron] += alone[neuron];
         sums[neuron] += difference;
         squares[neuron] += difference * difference;
       }
     }
-    return new CountDifferences(pairs.size(), sums, squares, bins.seconds(from, to));
+    return new CountDifferences(pairs.size(), undisturbed, sums, squares, bins.seconds(from, to));
+  }
+
+  /** The rate of a neuron in the trials without the perturbation. */
+  double rateHz(int neuron) {
+    return alone[neuron] / seconds / pairs;
   }
 
   RateChange rateChange() {

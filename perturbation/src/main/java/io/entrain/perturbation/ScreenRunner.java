@@ -10,7 +10,6 @@ import io.entrain.perturbation.ScreenResults.Row;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.TrialBatch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,8 @@ import java.util.stream.IntStream;
  * but only one change of each unit is kept of them, so the memory does not grow with the trials of further neurons.
  */
 public final class ScreenRunner {
-  /** An effect has a change, an error, a p-value and a q-value, and takes two more numbers while the p-values are ranked. */
-  private static final int BYTES_PER_EFFECT = 6 * Double.BYTES;
+  /** An effect has a rate, a change, an error, a p-value and a q-value, and takes two more numbers while the p-values are ranked. */
+  private static final int BYTES_PER_EFFECT = 7 * Double.BYTES;
   private static final double HEAP_FRACTION = 0.5;
   private static final long MAX_EFFECTS = 1L << 30;
 
@@ -74,7 +73,7 @@ public final class ScreenRunner {
     TimeConfig time = network.config().time();
     return new ScreenResults(
         perturbation.choice(), trials, network.intact().weightsId(), network.config().digest(), perturbation.fromMs(time),
-        perturbation.toMs(time), bins.measured(), ratesHz(alone), rows,
+        perturbation.toMs(time), bins.measured(), rows,
         Significance.qValues(rows.stream().map(Row::pValues).toArray(double[][]::new)));
   }
 
@@ -91,17 +90,6 @@ public final class ScreenRunner {
     return BitSets.of(IntStream.of(neuron));
   }
 
-  private double[] ratesHz(List<List<TrialResponse>> tasks) {
-    long[] spikes = new long[units];
-    for (List<TrialResponse> task : tasks) {
-      for (TrialResponse trial : task) {
-        int[] own = trial.spikes(from, to);
-        Arrays.setAll(spikes, unit -> spikes[unit] + own[unit]);
-      }
-    }
-    return Vectors.of(units, unit -> spikes[unit] / bins.seconds(from, to) / tasks.size() / tasks.getFirst().size());
-  }
-
   private Row row(int neuron, List<TrialPairs> tasks) {
     List<CountDifferences> differences = tasks.stream().map(task -> task.differences(from, to)).toList();
     List<RateChange> changes = differences.stream().map(CountDifferences::rateChange).toList();
@@ -115,6 +103,8 @@ public final class ScreenRunner {
         Vectors.of(units, unit -> unit == neuron || unreached.get(unit) ? Double.NaN : CountDifferences.pValue(differences, unit));
     int[] others = PlannedPerturbation.others(only(neuron), network.units());
     Estimate othersHz = Estimate.average(tasks.stream().map(task -> task.counts(others).changeHz(from, to)).toList());
-    return new Row(neuron, new RateChange(Estimate.means(meansHz), Estimate.errors(meansHz)), pValues, unreached, othersHz);
+    double[] ratesHz = Vectors.of(units, unit -> Vectors.mean(differences, task -> task.rateHz(unit)));
+    RateChange change = new RateChange(Estimate.means(meansHz), Estimate.errors(meansHz));
+    return new Row(neuron, tasks.stream().mapToInt(TrialPairs::events).toArray(), ratesHz, change, pValues, unreached, othersHz);
   }
 }

@@ -52,6 +52,7 @@ class ScreenRunnerTest {
       new PerturbationRunner(LocalExperiment.open(directory), pairs(4, 1), ProgressListener.NONE)
           .run(List.of(choice(change.formatted(row.neuron() + 1))), (results, _) -> single.add(results));
       assertThat(row.change().meanHz()).containsExactly(single.getFirst().changesHz(), within(1e-9));
+      assertThat(row.ratesHz()).containsExactly(single.getFirst().ratesHz(), within(1e-9));
       assertThat(row.othersHz()).isEqualTo(single.getFirst().groups().getFirst().changeHz());
       assertThat(row.change().errorHz()[row.neuron()]).isCloseTo(single.getFirst().groups().get(1).changeHz().error(), within(1e-9));
     }
@@ -82,6 +83,15 @@ class ScreenRunnerTest {
     PerturbationChoice all = new PerturbationChoice("", new Change.Silence("neuron > 0"), null, null);
     ScreenResults screen = ScreenRunner.run(LocalExperiment.open(directory), all, pairs(2, 2), ProgressListener.NONE);
 
-    assertThat(IntStream.range(0, 100)).allMatch(neuron -> screen.changeHz(neuron, neuron).mean() == -screen.ratesHz()[neuron]);
+    assertThat(IntStream.range(0, 100)).allMatch(neuron -> screen.changeHz(neuron, neuron).mean() == -screen.rateHz(neuron, neuron));
+  }
+
+  @Test
+  void shouldTakeTheRatesFromTheSamePairsAsTheChangesIfSomeHaveAPopulationEvent() throws IOException {
+    new SmallExperiment(directory, "Ncells = 8, K = 0, sig = 0.3, X_bale = 0.5, X_bali = 0.5, Lexc = 2, Linh = 0, wpee = 0, wpie = 1").init();
+    ScreenResults screen = screen("silence 1:4", 20, 1);
+
+    assertThat(screen.rows()).anyMatch(row -> row.eventPairs()[0] > 0 && row.ratesHz()[row.neuron()] > 0)
+        .allMatch(row -> row.change().meanHz()[row.neuron()] == -row.ratesHz()[row.neuron()]);
   }
 }

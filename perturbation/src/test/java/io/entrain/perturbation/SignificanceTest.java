@@ -63,7 +63,7 @@ class SignificanceTest {
   @ParameterizedTest
   @CsvSource({"2", "4", "9", "20"})
   void shouldNotTrustPairsThatAllDifferByOneSpikeMoreThanTheSignTestDoes(int pairs) {
-    CountDifferences differences = new CountDifferences(pairs, new long[] {pairs}, new long[] {pairs}, 1);
+    CountDifferences differences = new CountDifferences(pairs, new long[1], new long[] {pairs}, new long[] {pairs}, 1);
     assertThat(differences.rateChange().errorHz()).containsExactly(0);
     assertThat(CountDifferences.pValue(List.of(differences), 0)).isGreaterThan(0.95 * 2 * StrictMath.pow(0.5, pairs));
   }
