@@ -234,8 +234,7 @@ class PerturbationResults:
         self.name = file.stem
         self._alignment = alignment
         self._file = file
-        self._spikes, self._intracellular = (
-            KeptFile(file.with_suffix("") / name, bool(source.attrs.get("has_trials", True))) for name in ("spikes.h5", "intracellular.h5"))
+        self._spikes, self._intracellular = (_kept_trials(source, file, name) for name in ("spikes", "intracellular"))
         self.document: Optional[Document] = document_of(review)
 
     @classmethod
@@ -333,6 +332,12 @@ class PerturbationResults:
         title = "\n".join(lines)
         times_s = self._alignment.seconds(self.times_ms)
         return figures.effect(times_s, *curves, self.task_names, which, self._alignment.event, self.during_s, title, ax, course)
+
+
+def _kept_trials(source: h5py.Group, file: Path, name: str) -> KeptFile:
+    """The trials of a single perturbation are replaced together with its numbers. A row of a scan outlasts them, and has their checksum."""
+    sha256 = None if isinstance(source, h5py.File) else np.bytes_(source.attrs.get(f"{name}_sha256", "")).decode()
+    return KeptFile(file.with_suffix("") / f"{name}.h5", sha256)
 
 
 def _origin(source: h5py.Group) -> Tuple[object, ...]:

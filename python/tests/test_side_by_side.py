@@ -313,6 +313,16 @@ class OwnResultsTest(InFolder):
         plain().test(2, record=[2])
         self.assertRaisesRegex(entrain.EntrainError, "was replaced by a later call", results.intracellular)
 
+    def test_should_refuse_the_trials_of_a_later_call_in_a_row_of_a_stored_scan(self) -> None:
+        plain().scan(2, silence=[[0], [1]], spikes="all", record=[4])
+        plain().perturb(3, silence=[0], spikes="all", record=[4, 5])
+        for max_bytes in 0, 1 << 20:
+            with mock.patch.object(kept_file, "_MAX_KEPT_BYTES", max_bytes):
+                replaced, whole = entrain.Scan.open("plain")
+            for trials in replaced.spikes, replaced.intracellular:
+                self.assertRaisesRegex(entrain.EntrainError, "was replaced by a later call", trials)
+            self.assertEqual((list(whole.intracellular().neurons), len(whole.spikes().conditions)), ([4], 2))
+
     def test_should_not_take_the_spikes_of_an_earlier_perturbation(self) -> None:
         plain().perturb(2, silence=[0], seed=1, save_in="saved", spikes="all")
         self.assertRaisesRegex(entrain.EntrainError, "spikes='all'", plain().perturb(2, silence=[0], seed=2, save_in="saved").spikes)

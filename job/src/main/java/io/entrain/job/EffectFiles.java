@@ -85,14 +85,21 @@ public record EffectFiles(PerturbRequest request, Path folder) {
   /** The files of a single perturbation: its numbers, its verdicts, its trials if they are kept, and at last the verdicts by session. */
   List<Path> ofSingle(PerturbationChoice choice, boolean pooled) {
     List<Path> files = new ArrayList<>(List.of(PerturbationResultsFile.file(folder, choice), verdicts(choice)));
+    files.addAll(trials(choice));
+    if (pooled) {
+      files.add(PerturbationResultsFile.file(folder, choice, SESSIONS_SUFFIX));
+    }
+    return files;
+  }
+
+  /** The files with the spikes and the potentials of a perturbation, as far as they are kept. */
+  private List<Path> trials(PerturbationChoice choice) {
+    List<Path> files = new ArrayList<>();
     if (request.spikes != null) {
       files.add(PerturbationResultsFile.folder(folder, choice).resolve(spikesName()));
     }
     if (request.intracellular.record != null) {
       files.add(PerturbationResultsFile.folder(folder, choice).resolve(IntracellularRecorder.NAME));
-    }
-    if (pooled) {
-      files.add(PerturbationResultsFile.file(folder, choice, SESSIONS_SUFFIX));
     }
     return files;
   }
@@ -133,7 +140,8 @@ public record EffectFiles(PerturbRequest request, Path folder) {
     List<ScanFile.Row> rows = Parallel.map(effects.size(), row -> {
       PerturbJob.Effect effect = effects.get(row);
       double[] periodS = {effect.seconds(effect.results().fromMs()), effect.seconds(effect.results().toMs())};
-      return new ScanFile.Row(effect.results(), review(effect, documents.get(row)), periodS, keepsTrials());
+      List<Path> trials = trials(effect.results().choice()).stream().filter(file -> file.toString().endsWith(".h5")).toList();
+      return new ScanFile.Row(effect.results(), review(effect, documents.get(row)), periodS, trials);
     });
     List<String> titles = effects.stream().map(effect -> PerturbationTimes.title(effect.title(), effect.period())).toList();
     ScanFile.write(folder, scan().orElseThrow(), rows, new BatchFolder.Summary(titles, Json.of(document)));

@@ -2,9 +2,12 @@ package io.entrain.perturbation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.files.DataFileException;
+import io.entrain.files.IoFailures;
+import io.entrain.files.Sha256;
 import io.entrain.hdf5.FileHeader;
 import io.entrain.hdf5.Hdf5File;
 import io.entrain.hdf5.Hdf5Writer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,9 +25,9 @@ public final class ScanFile {
    * A perturbation of a scan.
    *
    * @param periodS its beginning and its end, in seconds after the event that the recorded trials are aligned to
-   * @param hasTrials whether its spikes or potentials were kept, in the {@link PerturbationResultsFile#folder} of its name
+   * @param trials the files in HDF5 with its spikes and potentials. A later call may replace them, so the scan stores their checksums
    */
-  public record Row(PerturbationResults results, JsonNode review, double[] periodS, boolean hasTrials) {}
+  public record Row(PerturbationResults results, JsonNode review, double[] periodS, List<Path> trials) {}
 
   /** A perturbation in a stored scan, and the beginning of the names of its datasets. */
   record Stored(PerturbationChoice choice, Path file, String group) {}
@@ -43,12 +46,21 @@ public final class ScanFile {
       Row row = rows.get(index);
       writer.inGroup(String.valueOf(index + 1), () -> {
         PerturbationResultsFile.addNumbers(writer, row.results);
-        writer.text("review", row.review.toString()).doubles("period_s", row.periodS).attribute("/", "has_trials", row.hasTrials ? 1 : 0);
+        writer.text("review", row.review.toString()).doubles("period_s", row.periodS);
+        row.trials.forEach(kept -> writer.attribute("/", nameOf(kept) + "_sha256", checksum(kept)));
       });
     }
     Path file = BatchFolder.SCANS.write(directory, name, writer, summary);
     PerturbationResultsFile.removeScanList(directory, name);
     return file;
+  }
+
+  private static String checksum(Path file) {
+    try {
+      return Sha256.fingerprint(file);
+    } catch (IOException e) {
+      throw IoFailures.reading(file, e);
+    }
   }
 
   /** The perturbations of all scans in a data directory. */
