@@ -97,6 +97,18 @@ class ReplacedResultsIT {
   }
 
   @Test
+  void shouldReplaceTheFilesThatARowOfAScanHasAlready() throws IOException {
+    Path table = Files.writeString(folder.resolve("two.csv"), "silence\n1\n2\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot", "--spikes", "all");
+    Files.writeString(table, "silence\n1\n3\n");
+    succeed("perturb", data, "--perturbations", table, "-n", 3, "-t", 1, "--no-plot");
+    Path stored = data.resolve("perturbations");
+    assertThat(data.resolve("scans/two.csv")).content().contains(Files.readAllLines(stored.resolve("silence-1-verdicts.csv")).getLast());
+    assertThat(List.of("silence-1/spikes.h5", "silence-2/spikes.h5", "silence-3.h5"))
+        .filteredOn(name -> Files.exists(stored.resolve(name))).containsExactly("silence-2/spikes.h5");
+  }
+
+  @Test
   void shouldKeepTheEarlierScanWholeIfALaterOneIsInterrupted() throws IOException {
     Path table = Files.writeString(folder.resolve("two.csv"), "name,silence\nfirst,1\nsecond,2\n");
     succeed("perturb", data, "--perturbations", table, "-n", 2, "-t", 1, "--no-plot");

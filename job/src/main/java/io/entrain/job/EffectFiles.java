@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * The files in which a request stores its perturbations. A scan has a fixed number of them, whatever the number of its rows. A row also
- * gets the files of a single perturbation if the user has named it, or if its spikes or potentials are kept.
+ * gets the files of a single perturbation if the user has named it, if its spikes or potentials are kept, or if it has these files already,
+ * which would otherwise pass for its result.
  *
  * @param folder the data directory, or the folder that takes its place
  */
@@ -48,19 +49,20 @@ public record EffectFiles(PerturbRequest request, Path folder) {
     return Optional.ofNullable(request.perturbations).map(ScanFile::nameOf);
   }
 
-  /** Whether a perturbation has its own files. {@code requested}: as the user gave it, before it got a name. */
+  /** Whether the request asks for the own files of a perturbation. {@code requested}: as the user gave it, before it got a name. */
   boolean isSingle(PerturbationChoice requested) {
-    return request.perturbations == null || requested.isNamedByUser() || keepsTrials();
+    return request.perturbations == null || requested.isNamedByUser() || request.spikes != null || request.intracellular.record != null;
   }
 
-  private boolean keepsTrials() {
-    return request.spikes != null || request.intracellular.record != null;
+  /** Whether a perturbation has its own files already. {@code named}: with the name of its files. */
+  boolean isStored(PerturbationChoice named) {
+    return Files.exists(PerturbationResultsFile.file(folder, named));
   }
 
-  /** What the call has to hold. */
-  Stream<Name> held(List<PerturbationChoice> requested) {
+  /** What the call has to hold. {@code singles}: the perturbations that may get their own files. */
+  Stream<Name> held(List<PerturbationChoice> singles) {
     return Stream.concat(
-        requested.stream().filter(this::isSingle).map(choice -> PerturbJob.heldName(folder, choice.fileName())),
+        singles.stream().map(choice -> PerturbJob.heldName(folder, choice.fileName())),
         scan().stream().map(name -> Name.of(BatchFolder.SCANS.file(folder, name))));
   }
 

@@ -36,6 +36,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -128,10 +130,13 @@ public final class PerturbJob {
   public static Plan plan(PerturbRequest request, List<Path> folders, Reporter reporter) {
     List<PerturbationChoice> requested = RequestedPerturbations.of(request, StoredNetwork.in(request.directory));
     List<EffectFiles> files = folders.stream().map(folder -> new EffectFiles(request, folder)).toList();
-    reporter.hold(files.stream().flatMap(each -> each.held(requested)).toList());
+    Predicate<PerturbationChoice> isAsked = files.getFirst()::isSingle;
+    List<PerturbationChoice> held = requested.stream().filter(isAsked.or(PerturbationNames.mayBeStoredIn(folders))).toList();
+    reporter.hold(files.stream().flatMap(each -> each.held(held)).toList());
     List<PerturbationChoice> choices = PerturbationNames.assign(requested, folders);
-    List<PerturbationChoice> singles =
-        IntStream.range(0, choices.size()).filter(row -> files.getFirst().isSingle(requested.get(row))).mapToObj(choices::get).toList();
+    IntPredicate isSingle = row -> isAsked.test(requested.get(row))
+        || (held.contains(requested.get(row)) && files.stream().anyMatch(each -> each.isStored(choices.get(row))));
+    List<PerturbationChoice> singles = IntStream.range(0, choices.size()).filter(isSingle).mapToObj(choices::get).toList();
     OutputCheck check = outputCheck(request, reporter);
     files.forEach(each -> each.require(check, singles));
     return new Plan(choices, singles);

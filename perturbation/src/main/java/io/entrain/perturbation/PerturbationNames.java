@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,6 +54,13 @@ public final class PerturbationNames {
   /** A name without checksums and endings. Perturbations whose files could get the same name have the same stem. */
   public static String stem(String name) {
     return SUFFIXES.matcher(name.toLowerCase(Locale.ROOT)).replaceFirst("");
+  }
+
+  /** Tells which perturbations may get a name whose files are in one of the directories now. */
+  public static Predicate<PerturbationChoice> mayBeStoredIn(List<Path> directories) {
+    Set<String> stems = directories.stream().flatMap(directory -> PerturbationResultsFile.names(directory).stream())
+        .map(name -> unsigned(stem(name))).collect(Collectors.toSet());
+    return choice -> stems.contains(unsigned(stem(choice.fileName())));
   }
 
   /** A text that is equal for perturbations that differ only in their spaces and quotation marks. */
