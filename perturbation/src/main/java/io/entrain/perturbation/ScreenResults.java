@@ -34,7 +34,8 @@ public record ScreenResults(
    * @param unreached the units to which no synapses lead from the neuron, so that their change is zero by construction
    * @param othersHz the mean change of all other units
    */
-  public record Row(int neuron, int[] eventPairs, double[] ratesHz, RateChange change, double[] pValues, BitSet unreached, Estimate othersHz) {
+  public record Row(
+      int neuron, int[] eventPairs, double[] ratesHz, RateChange change, double[] pValues, BitSet unreached, Estimate othersHz) {
     /** Whether the change of any other unit is a measurement. */
     public boolean reachesOthers() {
       return unreached.cardinality() < pValues.length - (neuron < pValues.length ? 1 : 0);

@@ -88,7 +88,8 @@ class ScreenRunnerTest {
 
   @Test
   void shouldTakeTheRatesFromTheSamePairsAsTheChangesIfSomeHaveAPopulationEvent() throws IOException {
-    new SmallExperiment(directory, "Ncells = 8, K = 0, sig = 0.3, X_bale = 0.5, X_bali = 0.5, Lexc = 2, Linh = 0, wpee = 0, wpie = 1").init();
+    new SmallExperiment(directory, "Ncells = 8, K = 0, sig = 0.3, X_bale = 0.5, X_bali = 0.5, Lexc = 2, Linh = 0, wpee = 0, wpie = 1")
+        .init();
     ScreenResults screen = screen("silence 1:4", 20, 1);
 
     assertThat(screen.rows()).anyMatch(row -> row.eventPairs()[0] > 0 && row.ratesHz()[row.neuron()] > 0)
