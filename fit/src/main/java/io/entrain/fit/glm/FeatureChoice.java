@@ -94,7 +94,7 @@ final class FeatureChoice {
   static SignalFeatures scaledToEvents(SignalFeatures unscaled, SignalLayout layout, List<SignalTrial> trials, double[] timesS) {
     SignalCode alone = new SignalCode(layout, List.of(unscaled));
     double largest = trials.stream().mapToDouble(trial -> alone.largest(trial.signals().values(), timesS)).max().orElseThrow();
-    return unscaled.with(0, 1, 1 / Math.max(layout.reading(unscaled.signal()).eventSize(), largest));
+    return unscaled.with(0, unscaled.conditions(), 1 / Math.max(layout.reading(unscaled.signal()).eventSize(), largest));
   }
 
   private void addTuning(int signal, List<Integer> columns) {

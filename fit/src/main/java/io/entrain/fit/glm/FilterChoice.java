@@ -32,6 +32,9 @@ final class FilterChoice {
   private static final int MAX_COSINES = 600;
   private static final int MAX_PREDICTORS = 15_000_000;
 
+  /** With more conditions, each has too few trials for filters of its own. */
+  private static final int MAX_CONDITIONS = 4;
+
   /** The speed and the size of a signal are measured in at most so many trials. */
   private static final int MAX_TRIALS = 200;
 
@@ -48,20 +51,27 @@ final class FilterChoice {
     layout = glm.code.layout();
   }
 
-  /** The GLM with the filters that it lacks. The squares come second, because the exponential of a linear filter would pass for one. */
+  /**
+   * The GLM with the filters that it lacks: first those that all conditions share, then their own ones. The squares come last, because the
+   * exponential of a linear filter would pass for one.
+   */
   static Glm addFilters(Glm glm) {
-    return new FilterChoice(new FilterChoice(glm).add(Kind.FILTER)).add(Kind.SQUARE_FILTER);
+    int conditions = glm.code.features().stream().mapToInt(SignalFeatures::conditions).max().orElse(1);
+    Glm shared = new FilterChoice(glm).add(Kind.FILTER, 1);
+    Glm linear = conditions == 1 || conditions > MAX_CONDITIONS ? shared : new FilterChoice(shared).add(Kind.FILTER, conditions);
+    return new FilterChoice(linear).add(Kind.SQUARE_FILTER, 1);
   }
 
-  private Glm add(Kind kind) {
-    List<SignalFeatures> needed = supported(glm, candidates(kind, _ -> true));
+  private Glm add(Kind kind, int conditions) {
+    List<SignalFeatures> needed = supported(glm, candidates(kind, conditions, _ -> true));
     if (needed.isEmpty()) {
       return glm;
     }
     // A shifted copy hides the response at its own lag, so the lags are chosen without the copies.
     SignalCode uncopied = glm.code.select(each -> each.aheadS() == 0 || !hasSignal(needed, each.signal()));
-    List<SignalFeatures> whole =
-        uncopied.equals(glm.code) ? needed : supported(glm.refitted(uncopied), candidates(kind, signal -> hasSignal(needed, signal)));
+    List<SignalFeatures> whole = uncopied.equals(glm.code)
+        ? needed
+        : supported(glm.refitted(uncopied), candidates(kind, conditions, signal -> hasSignal(needed, signal)));
     List<SignalFeatures> chosen = Stream.concat(whole.stream(), needed.stream().filter(each -> !hasSignal(whole, each.signal()))).toList();
     long bins = (long) trials.size() * layout.timing().rows();
     List<SignalFeatures> added = atMost((int) Math.min(MAX_COSINES, MAX_PREDICTORS / bins), chosen).stream()
@@ -84,12 +94,12 @@ final class FilterChoice {
   }
 
   /** A filter over all lags for each channel of some signals. Events have no squares. */
-  private List<SignalFeatures> candidates(Kind kind, IntPredicate signals) {
+  private List<SignalFeatures> candidates(Kind kind, int conditions, IntPredicate signals) {
     return IntStream.range(0, layout.signals().size()).filter(signals)
         .filter(signal -> kind == Kind.FILTER || !layout.signals().get(signal).events()).boxed().flatMap(signal -> {
           int spacing = spacing(signal);
           int reach = SignalLayout.MARGIN / spacing * spacing;
-          return columns(signal).mapToObj(column -> filter(kind, signal, column, new Lags(-reach, reach, spacing)));
+          return columns(signal).mapToObj(column -> filter(kind, signal, column, new Lags(-reach, reach, spacing)).with(0, conditions, 1));
         }).toList();
   }
 
@@ -114,7 +124,8 @@ final class FilterChoice {
       Lags lags = fine.filter().orElseThrow();
       return fine.with(new Lags(lags.first() - 1, lags.last(), Math.ceilDiv(lags.spacing(), 2)));
     }).toList();
-    return finer.stream().map(each -> each.knots().isEmpty() ? scaled(each, code.layout(), trials) : each.with(0, 1, INPUT_SCALE)).toList();
+    return finer.stream()
+        .map(each -> each.knots().isEmpty() ? scaled(each, code.layout(), trials) : each.with(0, each.conditions(), INPUT_SCALE)).toList();
   }
 
   private IntStream columns(int signal) {
@@ -183,19 +194,27 @@ final class FilterChoice {
     return IntStream.range(1, MAX_SPACING).filter(lag -> products[lag] < products[0] / 2).findFirst().orElse(MAX_SPACING);
   }
 
-  /** The sums of each session and candidate. */
+  /** The sums of each candidate, for each session, and for each of its conditions if these have their own filters. */
   private static List<List<LagEvidence.Sums>> sums(Glm glm, List<SignalFeatures> candidates) {
-    return IntStream.range(0, glm.sessions.size()).mapToObj(index -> {
+    int conditions = candidates.getFirst().conditions();
+    List<SignalCode> codes = candidates.stream().map(each -> new SignalCode(glm.code.layout(), List.of(each.with(0, 1, 1)))).toList();
+    int bins = glm.code.layout().timing().rows();
+    return IntStream.range(0, glm.sessions.size()).boxed().flatMap(index -> {
       SessionSamples session = glm.sessions.get(index);
-      List<LagEvidence.Sums> sums = candidates.stream().map(each -> new LagEvidence.Sums(each.size(), session.neurons.length)).toList();
+      List<List<LagEvidence.Sums>> sums = Stream
+          .generate(() -> codes.stream().map(each -> new LagEvidence.Sums(each.size(), session.neurons.length)).toList()).limit(conditions)
+          .toList();
       IntStream.range(0, 2).forEach(half -> session.half(half).forEach(block -> {
         List<double[]> residuals = glm.residuals(index, block);
-        Parallel.forEach(candidates.size(), i -> {
-          SignalCode alone = new SignalCode(glm.code.layout(), List.of(candidates.get(i)));
-          sums.get(i).add(half, BinSampling.whole(alone).encode(alone, block.trials()), residuals);
+        Parallel.forEach(codes.size(), i -> {
+          double[][] cosines = BinSampling.whole(codes.get(i)).encode(codes.get(i), block.trials());
+          IntStream.range(0, conditions).forEach(condition -> {
+            int[] rows = Indices.where(cosines.length, row -> conditions == 1 || block.trials().get(row / bins).task() == condition);
+            sums.get(condition).get(i).add(half, cosines, residuals, rows);
+          });
         });
       }));
-      return sums;
+      return sums.stream().filter(own -> !own.getFirst().isEmpty());
     }).toList();
   }
 }

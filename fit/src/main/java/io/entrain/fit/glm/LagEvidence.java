@@ -50,12 +50,22 @@ final class LagEvidence {
       products = new double[2][Math.ceilDiv(units, TILE)][(cosines + 1) * TILE];
     }
 
-    /** Adds a block of bins. {@code cosines}: their values in each bin. {@code residuals}: by tile. */
-    void add(int half, double[][] cosines, List<double[]> residuals) {
-      Predictors transposed = Predictors.withConstant(cosines).transposed();
+    /** Adds some rows of a block of bins. {@code cosines}: their values in each bin. {@code residuals}: by tile. */
+    void add(int half, double[][] cosines, List<double[]> residuals, int[] rows) {
+      if (rows.length == 0) {
+        return;
+      }
+      Predictors transposed = Predictors.withConstant(Arrays.stream(rows).mapToObj(row -> cosines[row]).toArray(double[][]::new))
+          .transposed();
       double[][] own = Predictors.gram(List.of(transposed), gram.length);
       IntStream.range(0, gram.length).forEach(row -> Vectors.addScaled(gram[row], own[row], 1));
-      IntStream.range(0, residuals.size()).forEach(tile -> transposed.addProduct(residuals.get(tile), products[half][tile]));
+      int[] entries = Arrays.stream(rows).flatMap(row -> IntStream.range(row * TILE, (row + 1) * TILE)).toArray();
+      IntStream.range(0, residuals.size())
+          .forEach(tile -> transposed.addProduct(Vectors.select(residuals.get(tile), entries), products[half][tile]));
+    }
+
+    boolean isEmpty() {
+      return gram[gram.length - 1][gram.length - 1] == 0;
     }
 
     /** The projections a and b, {@code [predictor][half * units + unit]}, after Gram-Schmidt of some predictors in their order. */

@@ -32,6 +32,9 @@ class FilterChoiceTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
 
+  /** Trials take the conditions in turn. */
+  private int conditions = 1;
+
   /** A fitted model, and its share of the log-likelihood that the true rates gain over the mean ones in held-out trials. */
   private record Fit(SignalModel model, double share) {
     double weight(int unit, int lag) {
@@ -87,12 +90,12 @@ class FilterChoiceTest {
         .toArray(double[][]::new);
     List<SignalTrial> trials = IntStream.range(0, TRIALS).mapToObj(row -> trial(row, layout, signal, ratesHz)).toList();
     List<SignalTrial> training = trials.subList(HELD_OUT, TRIALS);
-    Glm unfiltered = new Glm(FeatureChoice.of(layout, training, 1), List.of(training), List.of(new int[] {0, 1}));
+    Glm unfiltered = new Glm(FeatureChoice.of(layout, training, conditions), List.of(training), List.of(new int[] {0, 1}));
     SignalModel model = new SignalModel(FilterChoice.addFilters(unfiltered), 2);
     double ofModel = 0;
     double ofTruth = 0;
     for (SignalTrial trial : trials.subList(0, HELD_OUT)) {
-      double[][] predictedHz = model.ratesHz(trial, 0);
+      double[][] predictedHz = model.ratesHz(trial, trial.task());
       double[] counts = trial.counts(layout.timing(), 0, 2, 2);
       for (int i = 0; i < counts.length; i++) {
         int first = (trial.row() + 1) * STEPS + i / 2 * STEPS_IN_BIN;
@@ -114,7 +117,7 @@ class FilterChoiceTest {
     IntStream.range(0, values.length).forEach(step -> values[step] = (float) signal[first + step - SignalLayout.MARGIN]);
     int[] fired = IntStream.range(0, 2000).filter(i -> 1000 * random.nextDouble() < ratesHz[first + i / 10][i % 2]).toArray();
     double[] timesMs = Arrays.stream(fired).map(i -> i / 2).mapToDouble(ms -> ms + 0.5).toArray();
-    SpikeTrains.Trial spikes = new SpikeTrains.Trial(0, 0, timesMs, Arrays.stream(fired).map(i -> i % 2).toArray());
+    SpikeTrains.Trial spikes = new SpikeTrains.Trial(row % conditions, 0, timesMs, Arrays.stream(fired).map(i -> i % 2).toArray());
     return new SignalTrial(row, new TrialSignals.Trial(values), spikes.startingAt(row));
   }
 
@@ -224,6 +227,20 @@ class FilterChoiceTest {
     Fit fit = fit(slow, false, step -> mean(slow, step, 10, 1) - mean(slow, step, 30, 1));
     assertThat(fit.weight(0, 5)).isPositive();
     assertThat(fit.weight(0, 35)).isCloseTo(-fit.weight(0, 5), withinPercentage(40));
+  }
+
+  @Test
+  void shouldFindAResponseWhoseSignDependsOnTheCondition() {
+    conditions = 2;
+    double[] flicker = flicker();
+    assertThat(fit(flicker, false, step -> (step / STEPS % 2 == 0 ? 1.5 : -1.5) * mean(flicker, step, 16, 4)).share).isGreaterThan(0.8);
+  }
+
+  @Test
+  void shouldGiveConditionsNoFiltersOfTheirOwnIfTheyRespondAlike() {
+    conditions = 2;
+    double[] flicker = flicker();
+    assertThat(fit(flicker, false, step -> 1.5 * mean(flicker, step, 16, 4)).inputLags()).hasSize(1);
   }
 
   @Test
