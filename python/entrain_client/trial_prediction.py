@@ -23,7 +23,8 @@ _QUANTILES = (0.75, 0.5, 0.25)
 class TrialPrediction:
     """The held-out trials of a fit with signals, with the rates that were scored. Created by :meth:`FittedNetwork.predict_trials`.
 
-    ``network_hz``, ``glm_hz`` and ``psth_hz`` (trials, time, neurons): the predicted rates. ``counts``: the recorded spikes in the same
+    ``network_hz``, ``glm_hz`` and ``psth_hz`` (trials, time, neurons): the predicted rates; the last is the one of three
+    estimates from the training trials that scores best in these trials. ``counts``: the recorded spikes in the same
     bins; NaN where a neuron was not observed. All four are NaN for a neuron of another session. ``mean_hz`` (neurons): the mean rates in
     the training trials. ``times_s`` (time): the beginning of each bin in seconds after the alignment event. ``bin_s``: their width.
 
