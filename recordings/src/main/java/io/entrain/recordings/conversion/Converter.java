@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.Indices;
 import io.entrain.config.ConfigException;
 import io.entrain.config.expression.ValueText;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.recordings.ConvertedRecording;
 import io.entrain.recordings.ConvertedRecording.Fold;
@@ -194,8 +195,7 @@ public final class Converter {
   private List<float[]> tables(int[] kept, IntPredicate chosen, double[] scales) {
     int[] folds = Indices.where(plan.folds(), chosen);
     UnaryOperator<double[]> smoothing = settings.smoothing().forPaddedSeries(timing.binWidthS());
-    List<float[]> tables = new ArrayList<>();
-    for (int task = 0; task < plan.keys().size(); task++) {
+    return Parallel.map(plan.keys().size(), task -> {
       float[] table = new float[Math.multiplyExact(timing.rows(), kept.length)];
       for (int neuron = 0; neuron < kept.length; neuron++) {
         double[] meanHz = rates[kept[neuron]].ratesHz(task, folds);
@@ -208,8 +208,7 @@ public final class Converter {
           table[row * kept.length + neuron] = (float) smoothHz[row];
         }
       }
-      tables.add(table);
-    }
-    return tables;
+      return table;
+    });
   }
 }

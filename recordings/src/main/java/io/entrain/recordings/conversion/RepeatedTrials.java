@@ -21,6 +21,9 @@ public final class RepeatedTrials {
   /** A task with fewer different trials has made-up rates without noise, whose trials are rightly equal. */
   private static final int MIN_DIFFERENT = 5;
 
+  /** So many units usually tell all trials apart, which spares a pass over the others. */
+  private static final int FIRST_UNITS = 32;
+
   private RepeatedTrials() {}
 
   /** @throws ConfigException if two trials have their event at the same time of one clock */
@@ -35,11 +38,24 @@ public final class RepeatedTrials {
 
   /** @throws ConfigException if trials that were cut out beforehand, and are divided into folds, have copies among them */
   static void requireOtherActivity(TrialPlan plan) {
-    if (!plan.times().recording().hasOneClock() && plan.folds() > 1) {
-      withSameActivity(plan.used(), plan.task(), trial -> counts(plan.times(), trial)).ifPresent(pair -> {
+    if (!plan.times().recording().hasOneClock() && plan.folds() > 1 && !differInFirstUnits(plan)) {
+      int units = plan.times().recording().units().rows();
+      withSameActivity(plan.used(), plan.task(), trial -> counts(plan.times(), trial, units)).ifPresent(pair -> {
         throw refusal(pair[0], pair[1], "activity");
       });
     }
+  }
+
+  private static boolean differInFirstUnits(TrialPlan plan) {
+    int units = Math.min(FIRST_UNITS, plan.times().recording().units().rows());
+    Set<String> checksums = new HashSet<>();
+    return Arrays.stream(plan.used()).allMatch(trial -> checksums.add(checksum(counts(plan.times(), trial, units))));
+  }
+
+  private static String checksum(double[] values) {
+    ActivityChecksum checksum = new ActivityChecksum();
+    checksum.addCounts(values);
+    return checksum.text();
   }
 
   private static ConfigException refusal(int first, int second, String what) {
@@ -48,9 +64,10 @@ public final class RepeatedTrials {
             + "once, or leave the copies out with --keep-trials").formatted(first + 1, second + 1, what));
   }
 
-  private static double[] counts(TrialTimes times, int trial) {
+  /** The counts of the first {@code units} units in a trial. */
+  private static double[] counts(TrialTimes times, int trial, int units) {
     double[] ofUnit = new double[times.timing().rows()];
-    double[] counts = new double[Math.multiplyExact(times.recording().units().rows(), ofUnit.length)];
+    double[] counts = new double[Math.multiplyExact(units, ofUnit.length)];
     for (int unit = 0; unit * ofUnit.length < counts.length; unit++) {
       Arrays.fill(ofUnit, 0);
       times.recording().count(trial, unit, times.fromS(trial), times.timing().binWidthS(), ofUnit);
@@ -67,10 +84,9 @@ public final class RepeatedTrials {
     for (int trial : trials) {
       double[] values = activity.apply(trial);
       if (Arrays.stream(values).filter(value -> value > 0).limit(MIN_ACTIVE_BINS).count() == MIN_ACTIVE_BINS) {
-        ActivityChecksum checksum = new ActivityChecksum();
-        checksum.addCounts(values);
-        different.computeIfAbsent(task[trial], _ -> new HashSet<>()).add(checksum.text());
-        Integer original = originals.putIfAbsent(checksum.text(), trial);
+        String checksum = checksum(values);
+        different.computeIfAbsent(task[trial], _ -> new HashSet<>()).add(checksum);
+        Integer original = originals.putIfAbsent(checksum, trial);
         if (original != null) {
           copies.putIfAbsent(task[trial], new int[] {original, trial});
         }

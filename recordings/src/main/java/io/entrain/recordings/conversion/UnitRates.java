@@ -1,10 +1,12 @@
 package io.entrain.recordings.conversion;
 
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.conversion.ConversionSettings.Window;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -80,9 +82,11 @@ final class UnitRates {
     int[] ownAfter =
         Arrays.stream(trials).map(trial -> binsUntil(reach, bin -> timing.timeS(timing.rows() + bin) > ownTimes[trial].toS())).toArray();
     UnitRates[] rates = new UnitRates[plan.times().recording().units().rows()];
-    double[] counts = new double[timing.rows() + 2 * reach];
-    for (int first = 0; first < rates.length; first += BLOCK_UNITS) {
+    AtomicInteger counted = new AtomicInteger();
+    Parallel.forEach(Math.ceilDiv(rates.length, BLOCK_UNITS), block -> {
+      int first = block * BLOCK_UNITS;
       int end = Math.min(rates.length, first + BLOCK_UNITS);
+      double[] counts = new double[timing.rows() + 2 * reach];
       for (int unit = first; unit < end; unit++) {
         rates[unit] = new UnitRates(plan, reach);
       }
@@ -93,10 +97,12 @@ final class UnitRates {
         }
       }
       for (int unit = first; unit < end; unit++) {
-        rates[unit].complete(unit == 0 ? null : rates[unit - 1]);
+        rates[unit].complete(unit == first ? null : rates[unit - 1]);
       }
-      progress.advanced("converting", end, rates.length);
-    }
+      synchronized (counted) {
+        progress.advanced("converting", counted.addAndGet(end - first), rates.length);
+      }
+    });
     return rates;
   }
 

@@ -126,9 +126,10 @@ public final class Misreading {
   }
 
   private static Optional<Finding> values(BinnedRecording binned, Assumed assumed) {
-    float[] counts = binned.counts();
-    DoubleSummaryStatistics all =
-        IntStream.range(0, counts.length).mapToDouble(i -> counts[i]).filter(count -> !Double.isNaN(count)).summaryStatistics();
+    if (assumed == Assumed.NOTHING) {
+      return Optional.empty();
+    }
+    DoubleSummaryStatistics all = statistics(binned.counts());
     double hz = all.getAverage() / binned.binWidthS();
     String binMs = AttributeTable.cell(1000 * binned.binWidthS());
     if (assumed == Assumed.RATES && hz <= HIGHEST_HZ) {
@@ -146,10 +147,25 @@ public final class Misreading {
           binMs, hz, all.getAverage());
     }
     return finding(
-        assumed != Assumed.NOTHING && hz > (assumed == Assumed.RATES ? HIGHEST_HZ : HIGHEST_COUNTED_HZ), "high-rates",
+        hz > (assumed == Assumed.RATES ? HIGHEST_HZ : HIGHEST_COUNTED_HZ), "high-rates",
         "the mean rate of a unit would be %.0f Hz, because the activity is read as %s in bins of %s ms; say what it is with --values, or "
             + "how long the bins are with --source-bin",
         hz, assumed == Assumed.RATES ? "rates in Hz" : "numbers of spikes", binMs);
+  }
+
+  /** The statistics of the bins with data. Most bins are 0, and are only counted. */
+  private static DoubleSummaryStatistics statistics(float[] counts) {
+    DoubleSummaryStatistics all = new DoubleSummaryStatistics();
+    long zeros = 0;
+    for (float count : counts) {
+      if (count == 0) {
+        zeros++;
+      } else if (!Float.isNaN(count)) {
+        all.accept(count);
+      }
+    }
+    all.combine(new DoubleSummaryStatistics(zeros, 0, 0, 0));
+    return all;
   }
 
   /** Whether whole numbers are as large or as variable as rates in Hz, or change less from bin to bin than numbers of spikes do. */
