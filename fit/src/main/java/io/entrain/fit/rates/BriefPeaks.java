@@ -21,7 +21,7 @@ record BriefPeaks(double brief, double chance, double all) {
 
   private static final double MIN_STANDARD_ERRORS = 4;
 
-  /** Normal noise has a fourth moment of three squared variances, and the correlation of neighbouring bins doubles the variance of a sum. */
+  /** The fourth moment of normal noise is three squared variances, and correlated neighbours double the variance of the sum. */
   private static final double CHANCE_FACTOR = 2.0 / 3;
 
   /** The sums for trials in this number of bins of {@code binMs}. */
