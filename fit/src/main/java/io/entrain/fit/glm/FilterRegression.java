@@ -115,7 +115,7 @@ final class FilterRegression {
 
   /**
    * A tile of z for each block. An error is relative to the expected count, as in a step of Newton's method, but at least to the mean one.
-   * The errors of a unit count the more, the fewer bins have observed it. The variance of their noise is added to {@code variances}.
+   * The errors of a unit count the more, the fewer bins have observed it. The variance of their noise is put in {@code variances}.
    */
   private List<double[]> partialResiduals(int tile, double[] variances) {
     SessionSamples samples = glm.sessions.get(session);
@@ -124,6 +124,8 @@ final class FilterRegression {
     double[] observed = new double[TILE];
     counts.forEach(own -> IntStream.range(0, own.length).filter(i -> !Double.isNaN(own[i])).forEach(i -> observed[i % TILE]++));
     double bins = counts.stream().mapToDouble(own -> own.length).sum() / TILE;
+    // The errors of a silent unit are all near 0, so each unit is given those of one more spike.
+    Arrays.setAll(variances, unit -> 1 / (means[unit] * means[unit] * bins));
     double[] all = glm.weights.get().get(session).get(tile);
     double[] own = new double[all.length];
     Arrays.stream(glm.indices(this::isOwn)).forEach(i -> System.arraycopy(all, i * TILE, own, i * TILE, TILE));

@@ -214,6 +214,13 @@ class FilterChoiceTest {
   }
 
   @Test
+  void shouldShowNothingForASilentUnit() {
+    double[] flicker = flicker();
+    Fit fit = fit(flicker, false, step -> 1.2 * mean(flicker, step, 6, 4), _ -> -30);
+    assertThat(lags().mapToDouble(lag -> fit.weight(1, lag))).containsOnly(0.0);
+  }
+
+  @Test
   void shouldShowNoLeadForUnitsThatCountEventsWhoseRateDiffersBetweenTrials() {
     double[] clicks = Vectors.of(LENGTH, step -> random.nextDouble() < (step / STEPS % 4 < 2 ? 0.02 : 0.12) ? 1 : 0);
     Fit fit = fit(clicks, true, step -> 0.12 * 120 * (mean(clicks, step, 1, 120) - 0.07));
