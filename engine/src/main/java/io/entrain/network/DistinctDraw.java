@@ -1,7 +1,6 @@
 package io.entrain.network;
 
 import io.entrain.random.DrawSequence;
-import java.util.Arrays;
 import java.util.BitSet;
 
 /** Draws distinct indices uniformly. */
@@ -30,14 +29,23 @@ final class DistinctDraw {
     int size = 0;
     while (size < count) {
       int index = random.nextIndex(bound);
-      int found = Arrays.binarySearch(drawn, 0, size, index);
-      if (found < 0) {
-        int at = -found - 1;
+      int at = countBelow(drawn, size, index);
+      if (at == size || drawn[at] != index) {
         System.arraycopy(drawn, at, drawn, at + 1, size++ - at);
         drawn[at] = index;
       }
     }
     return drawn;
+  }
+
+  /** A binary search without branches, which a processor cannot predict for random indices. No number may be negative. */
+  private static int countBelow(int[] ascending, int size, int index) {
+    int below = 0;
+    for (int places = size + 1; places > 1; places -= places >> 1) {
+      int half = places >> 1;
+      below += half & ((ascending[below + half - 1] - index) >> 31);
+    }
+    return below;
   }
 
   private static int[] drawMarked(DrawSequence random, int count, int bound) {

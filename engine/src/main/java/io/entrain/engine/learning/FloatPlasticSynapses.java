@@ -101,8 +101,11 @@ public final class FloatPlasticSynapses implements LearnedRows {
         continue;
       }
       int target = shared ? layout.laneIndex(local) : FloatNeuronArrays.BEGIN + local;
+      int source = layout.index(local, 0);
+      int first = weight(local, 0);
+      int stride = matrices.columns(matrices.matrix(local));
       for (int input = 0; input < layout.inDegree(local); input++) {
-        visitor.entry(sources[layout.index(local, input)], target, weight(local, input));
+        visitor.entry(sources[source + input * LaneLayout.LANES], target, first + input * stride);
       }
     }
   }

@@ -97,14 +97,16 @@ public final class ExperimentGenerator {
   public SynapseTable plasticSynapses(TargetPlan plan, PlasticWiring wiring) {
     RandomStream feedForward = RandomStream.of(config.seed(), "feed-forward-weights");
     int neurons = config.population().neurons();
+    int inputs = config.population().feedForward();
     SynapseTable synapses = generator.drawPlastic(
         config.generators().plasticWiring().plugin(),
         (postsynaptic, row) -> {
-          if (plan.isTrained(postsynaptic)) {
+          if (plan.isTrained(postsynaptic) && inputs == 0) {
+            wiring.synapsesOnto(postsynaptic, row);
+          } else if (plan.isTrained(postsynaptic)) {
             SynapseRow own = new SynapseRow();
             wiring.synapsesOnto(postsynaptic, own);
-            int inputs = config.population().feedForward();
-            boolean given = inputs > 0 && own.size() >= inputs && own.partner(0) == neurons;
+            boolean given = own.size() >= inputs && own.partner(0) == neurons;
             DrawSequence draws = feedForward.sequence(postsynaptic, 0);
             for (int source = neurons; !given && source < neurons + inputs; source++) {
               row.add(source, config.dynamics().synapses().feedForwardWeight() * draws.nextNormal());
