@@ -1,6 +1,7 @@
 package io.entrain.input;
 
 import io.entrain.config.ConfigException;
+import java.util.function.Supplier;
 import org.hipparchus.analysis.solvers.AllowedSolution;
 import org.hipparchus.analysis.solvers.BracketingNthOrderBrentSolver;
 
@@ -83,12 +84,13 @@ public final class RicciardiTransfer implements TransferFunction {
    * @throws ConfigException if a value is not permitted
    */
   public RicciardiTransfer(double sigma, double tauMs, double threshold, double reset, double refractoryMs) {
-    require(sigma >= 0 && Double.isFinite(sigma), "sigma = " + sigma + ": must be a finite number, at least 0");
-    require(tauMs > 0 && Double.isFinite(tauMs), "tau_mem = " + tauMs + " ms: must be a finite number above 0");
+    require(sigma >= 0 && Double.isFinite(sigma), () -> "sigma = " + sigma + ": must be a finite number, at least 0");
+    require(tauMs > 0 && Double.isFinite(tauMs), () -> "tau_mem = " + tauMs + " ms: must be a finite number above 0");
     boolean finite = Double.isFinite(threshold) && Double.isFinite(reset);
-    require(finite, "thresh = " + threshold + ", vre = " + reset + ": must be finite numbers");
-    require(threshold >= reset, "thresh = " + threshold + ": must be at least vre = " + reset);
-    require(refractoryMs >= 0 && Double.isFinite(refractoryMs), "refrac = " + refractoryMs + " ms: must be a finite number, at least 0");
+    require(finite, () -> "thresh = " + threshold + ", vre = " + reset + ": must be finite numbers");
+    require(threshold >= reset, () -> "thresh = " + threshold + ": must be at least vre = " + reset);
+    require(
+        refractoryMs >= 0 && Double.isFinite(refractoryMs), () -> "refrac = " + refractoryMs + " ms: must be a finite number, at least 0");
     this.sigma = sigma;
     this.leakRateHz = 1000 / tauMs;
     this.logLeakRate = StrictMath.log(leakRateHz);
@@ -274,9 +276,9 @@ public final class RicciardiTransfer implements TransferFunction {
         + ", refrac = " + 1000 * refractorySeconds + " ms";
   }
 
-  private static void require(boolean condition, String message) {
+  private static void require(boolean condition, Supplier<String> message) {
     if (!condition) {
-      throw new ConfigException(message);
+      throw new ConfigException(message.get());
     }
   }
 }
