@@ -226,12 +226,15 @@ public final class TestRunner {
   }
 
   private List<SourceCurrents> sources(AttributeTable attributes) {
+    if (!attributes.has(TestResults.AREA)) {
+      return List.of();
+    }
     int feedForward = experiment.model().feedForward();
     String[] areaOf = new String[attributes.rows() + feedForward];
     Arrays.setAll(areaOf, neuron -> neuron < attributes.rows() ? units.group(attributes, TestResults.AREA, neuron) : "feed-forward");
     List<String> areas = Arrays.stream(areaOf).distinct().sorted().toList();
     int[] indices = Arrays.stream(areaOf).mapToInt(areas::indexOf).toArray();
-    return areas.size() < 2 || !attributes.has(TestResults.AREA)
+    return areas.size() < 2
         ? List.of()
         : experiment.tasks().stream().map(_ -> new SourceCurrents(experiment.model(), network.weights(), chosen, areas, indices))
             .toList();
