@@ -138,9 +138,13 @@ public final class Hdf5Writer {
    * @param row returns row i as an array of {@code type}; called once for each i, in ascending order
    */
   public Hdf5Writer ragged(String name, ElementType type, long[] offsets, IntFunction<Object> row) {
+    return ragged(name, type, offsets, offsets.length - 1, row);
+  }
+
+  /** The same with values that are divided into {@link #blocks} of any length. */
+  public Hdf5Writer ragged(String name, ElementType type, long[] offsets, int count, IntFunction<Object> block) {
     longs(name + "/offsets", offsets);
-    int rows = offsets.length - 1;
-    return blocks(name + "/values", type, new long[] {offsets[rows] - offsets[0]}, rows, row);
+    return blocks(name + "/values", type, new long[] {offsets[offsets.length - 1] - offsets[0]}, count, block);
   }
 
   /** Adds a dataset that is a single string. Use it for long texts such as JSON, which do not fit into an attribute (64 KiB). */

@@ -5,6 +5,7 @@ import io.entrain.config.Precision;
 import io.entrain.engine.linalg.RealArray;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Covariances P of a range of neurons: one packed array per batch, and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates
@@ -118,19 +119,67 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   }
 
   @Override
+  public boolean allowsConcurrentCopies() {
+    return true;
+  }
+
+  @Override
   public void copy(int local, RealArray target, int at) {
+    for (int row = 0; row < layout.inDegree(local); row++) {
+      copyRow(local, row, ((RealArray.Float32) target).values(), at);
+    }
+  }
+
+  /** The neurons of a batch share each cache line, so all get a row of their P before the next one is read. */
+  @Override
+  public void copyAll(int[] locals, RealArray target) {
     float[] values = ((RealArray.Float32) target).values();
+    int rows = Arrays.stream(locals).map(layout::inDegree).max().orElse(0);
+    for (int row = 0; row < rows; row++) {
+      int at = 0;
+      for (int local : locals) {
+        if (row < layout.inDegree(local)) {
+          copyRow(local, row, values, at);
+        }
+        at += length(local);
+      }
+    }
+  }
+
+  /** Copies one row of a P to its place in the triangle that begins at {@code values[at]}. */
+  private void copyRow(int local, int row, float[] values, int at) {
     float[] triangle = packed[layout.batch(local)];
     int n = layout.inputs(layout.batch(local));
-    int next = at;
-    for (int row = 0; row < layout.inDegree(local); row++) {
-      int element = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
-      int step = PackedTriangle.toOddColumn(n, row) * LANES;
-      for (int column = 0; column <= row; column++) {
-        values[next++] = triangle[element];
-        element += step;
-        step = LANES - step;
+    int even = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
+    int odd = even + PackedTriangle.toOddColumn(n, row) * LANES;
+    int to = at + PackedTriangle.size(row);
+    int pairs = (row + 1) / 2;
+    for (int pair = 0; pair < pairs; pair++) {
+      values[to + 2 * pair] = triangle[even + pair * LANES];
+      values[to + 2 * pair + 1] = triangle[odd + pair * LANES];
+    }
+    values[to + row] = triangle[row % 2 == 0 ? even + pairs * LANES : odd + (pairs - 1) * LANES];
+  }
+
+  /** Of the batches in which all lanes get the row and none is padded, only the first is arranged. */
+  @Override
+  public void setAll(int[] locals, RealArray row) {
+    if (locals.length < 2 * LANES) {
+      super.setAll(locals, row);
+      return;
+    }
+    int[] lanes = new int[packed.length];
+    for (int local : locals) {
+      lanes[layout.batch(local)] += layout.inDegree(local) == layout.inputs(layout.batch(local)) ? 1 : 0;
+    }
+    int[] whole = IntStream.range(0, lanes.length).filter(batch -> lanes[batch] == LANES).toArray();
+    for (int local : locals) {
+      if (lanes[layout.batch(local)] < LANES || layout.batch(local) == whole[0]) {
+        set(local, row, 0, row.length());
       }
+    }
+    for (int i = 1; i < whole.length; i++) {
+      System.arraycopy(packed[whole[0]], 0, packed[whole[i]], 0, packed[whole[0]].length);
     }
   }
 

@@ -89,6 +89,11 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
   }
 
   @Override
+  public boolean allowsConcurrentCopies() {
+    return true;
+  }
+
+  @Override
   public void copy(int local, RealArray target, int at) {
     float[] values = ((RealArray.Float32) target).values();
     for (int row = 0; row < layout.inDegree(local); row++) {
@@ -101,7 +106,14 @@ public final class FloatRowCovariance extends StoredCovariance implements FloatG
   }
 
   @Override
-  public void repeat(int earlier, int local, RealArray row) {
+  public void setAll(int[] locals, RealArray row) {
+    set(locals[0], row, 0, row.length());
+    for (int i = 1; i < locals.length; i++) {
+      repeat(locals[i - 1], locals[i], row);
+    }
+  }
+
+  private void repeat(int earlier, int local, RealArray row) {
     FloatRowBatch from = batches[layout.batch(earlier)];
     FloatRowBatch to = batches[layout.batch(local)];
     if (from.height == to.height) {

@@ -19,9 +19,11 @@ public interface GainState extends LearnedRows {
     return firstEqual(local) == local;
   }
 
-  /** Gives a neuron the row that an earlier neuron has just got, {@code row}. Some layouts copy it faster than they arrange it. */
-  default void repeat(int earlier, int local, RealArray row) {
-    set(local, row, 0, row.length());
+  /** Gives one or more neurons of different lanes the same row. Some layouts copy it faster than they arrange it. */
+  default void setAll(int[] locals, RealArray row) {
+    for (int local : locals) {
+      set(local, row, 0, row.length());
+    }
   }
 
   /** Applies all pending updates. Since this rounds, call it at fixed points only, that is, at the end of a loop. */

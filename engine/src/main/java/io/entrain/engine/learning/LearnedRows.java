@@ -21,6 +21,20 @@ public interface LearnedRows {
   /** Copies the row of a neuron to {@code target[at ..]}. */
   void copy(int neuron, RealArray target, int at);
 
+  /** Copies the rows of some neurons, which must be ascending, one after the other to the beginning of {@code target}. */
+  default void copyAll(int[] neurons, RealArray target) {
+    int at = 0;
+    for (int neuron : neurons) {
+      copy(neuron, target, at);
+      at += length(neuron);
+    }
+  }
+
+  /** Whether several threads may copy rows at the same time, in any order. */
+  default boolean allowsConcurrentCopies() {
+    return false;
+  }
+
   /** Replaces the row of a neuron by {@code source[at .. at + length - 1]}. */
   void set(int neuron, RealArray source, int at, int length);
 

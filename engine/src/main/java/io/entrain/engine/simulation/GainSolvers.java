@@ -30,7 +30,7 @@ import io.entrain.engine.linalg.RealArray;
 import io.entrain.network.SynapseTable;
 import java.util.Arrays;
 import java.util.function.IntFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /** Creates the solver for each combination of the precisions of state and P, with the initial covariances P. */
 final class GainSolvers {
@@ -79,34 +79,34 @@ final class GainSolvers {
     InitialCovariance initial = new InitialCovariance(penalties(model), model.changePenalty());
     double scale = ((CovarianceConfig.Stored) model.numerics().covariance()).scale();
     SynapseTable synapses = model.plasticSynapses();
-    double[] lastSigns = {};
-    int lastComputed = 0;
-    @Nullable RealArray covariance = null;
-    for (int local = 0; local < layout.range().size(); local++) {
-      int n = layout.inDegree(local);
-      if (n == 0 || !solver.needsInitialValue(local)) {
-        continue;
-      }
-      double[] signs = new double[n];
-      int row = synapses.begin(layout.range().from() + local);
-      for (int input = 0; input < n; input++) {
-        signs[input] = Math.signum(synapses.weights().get(row + input));
-      }
+    int from = layout.range().from();
+    int[] needed =
+        IntStream.range(0, layout.range().size()).filter(local -> layout.inDegree(local) > 0 && solver.needsInitialValue(local)).toArray();
+    for (int first = 0; first < needed.length;) {
+      int neuron = from + needed[first];
+      double[] signs = signs(synapses, neuron);
+      int end = first + 1;
       // Without a penalty on changes, P depends only on the signs of the weights, which most neurons have in common.
-      if (covariance == null || model.changePenalty() != null || !Arrays.equals(signs, lastSigns)) {
-        double[] triangle = new double[n * (n + 1) / 2];
-        initial.fill(Arrays.copyOfRange(synapses.partners(), row, row + n), signs, triangle);
-        for (int i = 0; i < triangle.length; i++) {
-          triangle[i] *= scale;
-        }
-        covariance = RealArray.copyOf(solver.precision(), triangle, triangle.length);
-        lastSigns = signs;
-        lastComputed = local;
-        solver.set(local, covariance, 0, covariance.length());
-      } else {
-        solver.repeat(lastComputed, local, covariance);
+      while (end < needed.length && model.changePenalty() == null && Arrays.equals(signs, signs(synapses, from + needed[end]))) {
+        end++;
       }
+      double[] triangle = new double[signs.length * (signs.length + 1) / 2];
+      initial.fill(Arrays.copyOfRange(synapses.partners(), synapses.begin(neuron), synapses.end(neuron)), signs, triangle);
+      for (int i = 0; i < triangle.length; i++) {
+        triangle[i] *= scale;
+      }
+      solver.setAll(Arrays.copyOfRange(needed, first, end), RealArray.copyOf(solver.precision(), triangle, triangle.length));
+      first = end;
     }
     return solver;
+  }
+
+  private static double[] signs(SynapseTable synapses, int neuron) {
+    int begin = synapses.begin(neuron);
+    double[] signs = new double[synapses.end(neuron) - begin];
+    for (int input = 0; input < signs.length; input++) {
+      signs[input] = Math.signum(synapses.weights().get(begin + input));
+    }
+    return signs;
   }
 }

@@ -5,6 +5,7 @@ import io.entrain.engine.learning.LearnedRows;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.network.NeuronRange;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -56,6 +57,22 @@ record JoinedRows(List<NeuronRange> ranges, List<LearnedRows> parts) implements 
     if (length(neuron) > 0) {
       parts.get(part).copy(neuron - ranges.get(part).from(), target, at);
     }
+  }
+
+  @Override
+  public void copyAll(int[] neurons, RealArray target) {
+    if (neurons.length == 0 || part(neurons[0]) != part(neurons[neurons.length - 1])) {
+      LearnedRows.super.copyAll(neurons, target);
+      return;
+    }
+    int part = part(neurons[0]);
+    int first = ranges.get(part).from();
+    parts.get(part).copyAll(Arrays.stream(neurons).filter(neuron -> length(neuron) > 0).map(neuron -> neuron - first).toArray(), target);
+  }
+
+  @Override
+  public boolean allowsConcurrentCopies() {
+    return parts.stream().allMatch(LearnedRows::allowsConcurrentCopies);
   }
 
   @Override

@@ -28,9 +28,12 @@ class FloatCovarianceTest {
   private final Random random = new Random(5);
 
   private static LaneLayout layout() {
-    int[] offsets = IntStream.rangeClosed(0, NEURONS).map(neuron -> neuron * (neuron + 1) / 2).toArray();
-    int synapses = offsets[NEURONS];
-    NeuronRange range = new NeuronRange(0, NEURONS);
+    return layout(IntStream.rangeClosed(0, NEURONS).map(neuron -> neuron * (neuron + 1) / 2).toArray());
+  }
+
+  private static LaneLayout layout(int[] offsets) {
+    int synapses = offsets[offsets.length - 1];
+    NeuronRange range = new NeuronRange(0, offsets.length - 1);
     return new LaneLayout(new SynapseTable(range, offsets, new int[synapses], RealArray.allocate(Precision.FLOAT32, synapses)), range);
   }
 
@@ -151,6 +154,32 @@ class FloatCovarianceTest {
     covariance.flush();
     restored.flush();
     assertThat(copies(restored)).isDeepEqualTo(copies(covariance));
+  }
+
+  @Test
+  void shouldCopyTheRowsOfSeveralNeuronsOneAfterTheOther() {
+    updateAll();
+    covariance.flush();
+    int[] neurons = {0, 1, 14, 15, 16, 39};
+    float[] all = new float[Arrays.stream(neurons).map(covariance::length).sum()];
+    covariance.copyAll(neurons, new RealArray.Float32(all));
+    int at = 0;
+    for (int neuron : neurons) {
+      assertThat(Arrays.copyOfRange(all, at, at + covariance.length(neuron))).isEqualTo(copy(covariance, layout, neuron));
+      at += covariance.length(neuron);
+    }
+  }
+
+  /** The first batch has a neuron that is left out, three are whole, and the last one is padded for a neuron with a fourth input. */
+  @Test
+  void shouldGiveOneRowToTheChosenNeuronsOnly() {
+    LaneLayout alike = layout(IntStream.rangeClosed(0, 80).map(neuron -> 3 * neuron + neuron / 80).toArray());
+    FloatCovariance store = new FloatCovariance(alike, new FloatScalarPackedKernel());
+    float[] row = {1, 2, 3, 4, 5, 6};
+    store.setAll(IntStream.range(1, 79).toArray(), new RealArray.Float32(row));
+    for (int neuron = 0; neuron < 80; neuron++) {
+      assertThat(copy(store, alike, neuron)).as("neuron %d", neuron).isEqualTo(neuron % 79 == 0 ? new float[store.length(neuron)] : row);
+    }
   }
 
   @Test

@@ -196,8 +196,7 @@ class FloatRowCovarianceTest {
     for (int i = 0; i < expected.length; i++) {
       expected[i] = i + 1;
     }
-    rows.set(earlier, new RealArray.Float32(expected), 0, expected.length);
-    rows.repeat(earlier, later, new RealArray.Float32(expected));
+    rows.setAll(new int[] {earlier, later}, new RealArray.Float32(expected));
     float[] repeated = new float[expected.length];
     rows.copy(later, new RealArray.Float32(repeated), 0);
     assertThat(repeated).containsExactly(expected);

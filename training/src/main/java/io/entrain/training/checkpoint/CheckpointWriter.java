@@ -24,14 +24,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
  * Writes the data files of a part of a checkpoint: the plastic weights as a ragged table {@code wpWeightIn}, what belongs to their bounds
  * as a table {@code bounds}, and the lower triangles of P
- * as ragged tables {@code P}. P is divided into files of limited size, each with a contiguous range of neurons. Writes neuron by neuron:
- * the additional memory is that of P of one neuron and a small buffer for each file. While one file gets its rows, other threads force
- * earlier ones to disk and compute their checksums.
+ * as ragged tables {@code P}. P is divided into files of limited size, each with a contiguous range of neurons. Each file needs additional
+ * memory for one large P or a few small ones, and a small buffer. Several threads write the files. If only one of them may copy rows at a
+ * time, the others force earlier files to disk and compute their checksums.
  */
 final class CheckpointWriter {
   static final String WEIGHTS = "wpWeightIn";
@@ -44,6 +45,9 @@ final class CheckpointWriter {
   static final String LOOP = "loop";
   static final String FIRST_NEURON = "first_neuron";
   private static final String NEURONS = "neurons";
+
+  /** Longest row of P that is copied together with those of the next neurons. */
+  private static final int MAX_GROUPED_LENGTH = 1 << 14;
 
   private final Path directory;
   private final String parametersDigest;
@@ -75,7 +79,7 @@ final class CheckpointWriter {
     Lock rows = new ReentrantLock();
     Queue<StoredFile> written = new ConcurrentLinkedQueue<>();
     BiFunction<Hdf5Writer, String, StoredFile> write = (writer, name) -> {
-      writer.write(directory.resolve(name), rows);
+      writer.write(directory.resolve(name), state.gainState().allowsConcurrentCopies() ? new ReentrantLock() : rows);
       StoredFile file = StoredFile.of(directory.resolve(name));
       written.add(file);
       return file;
@@ -121,14 +125,18 @@ final class CheckpointWriter {
         state.storesCovariance()
             ? "one row per neuron: the lower triangle of its P, row by row"
             : "one row per neuron: the spike traces of its inputs in the last updates, oldest first";
-    RealArray nothing = RealArray.allocate(state.gainState().precision(), 0);
+    long longest = IntStream.range(0, range.size()).mapToLong(i -> offsets[i + 1] - offsets[i]).max().orElse(0);
+    int together = longest <= MAX_GROUPED_LENGTH ? NeuronRange.LANES : 1;
+    IntFunction<Object> rows = group -> {
+      int from = group * together;
+      int to = Math.min(range.size(), from + together);
+      RealArray values = buffer.of(Math.toIntExact(offsets[to] - offsets[from]));
+      state.gainState().copyAll(IntStream.range(from, to).filter(i -> stored[i] == i).map(i -> range.from() + i).toArray(), values);
+      return values.array();
+    };
     Hdf5Writer writer =
         header(loop, range)
-            .ragged(
-                name,
-                ElementType.of(state.gainState().precision()),
-                offsets,
-                i -> stored[i] == i ? row(state.gainState(), range.from() + i, buffer) : nothing.array())
+            .ragged(name, ElementType.of(state.gainState().precision()), offsets, Math.ceilDiv(range.size(), together), rows)
             .attribute(name, "layout", layout);
     return IntStream.range(0, stored.length).allMatch(i -> stored[i] == i) ? writer : writer.ints(name + STORED_ROW, stored);
   }
