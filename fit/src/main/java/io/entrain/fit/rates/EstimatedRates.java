@@ -93,8 +93,9 @@ public final class EstimatedRates implements RatesToLearn {
   public Optional<String> denoise(ProgressListener progress) {
     synchronized (populations) { // fits with other seeds wait for the result
       List<PseudoPopulation> missing = populations.stream().filter(each -> !denoised(each).isComputed()).toList();
-      List<SessionEstimator<Denoiser.Result>> denoisers = missing.stream()
-          .<SessionEstimator<Denoiser.Result>>map(each -> new SessionDenoiser(each.sessions(), estimatedRows(), estimatedRowMs())).toList();
+      List<SessionEstimator<Denoiser.Result>> denoisers = missing
+          .stream().<SessionEstimator<Denoiser.Result>>map(each -> new SessionDenoiser(each.sessions(), estimatedRows(), estimatedRowMs()))
+          .toList();
       List<Denoiser.Result> results = training.estimate(denoisers, "estimating the recorded rates", progress);
       IntStream.range(0, missing.size()).forEach(i -> denoised(missing.get(i)).set(results.get(i)));
     }
