@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The result of {@code perturb --each}.
+ * The result of a screen.
  *
  * @param neurons a row for each neuron of the network
  * @param recorded what is known of the trials that the network has learned
