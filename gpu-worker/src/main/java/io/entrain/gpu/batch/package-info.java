@@ -1,4 +1,4 @@
-/** Simulates many trials of a small network at once, each in one block of threads. {@link io.entrain.gpu.batch.BatchedTrials} leads. */
+/** Internal. Many trials of a small network at once, each in one block of threads. Begin with {@code BatchedTrials}. */
 @NullMarked
 package io.entrain.gpu.batch;
 
