@@ -164,18 +164,7 @@ public final class CompareJob {
     SpikeTrains first = sessions.getFirst().read();
     RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold, 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
-    if (!FitMethod.of(network.config()).learnsMeanResponses()) {
-      reporter.warn(
-          Warning.Kind.NOT_COMPARED,
-          "This compares only means over trials that had other signals. The network has learned single trials, so judge it by the bits "
-              + "per spike of its fit.");
-    }
-    if (PartlyObserved.lacksTimes(recording.path())) {
-      reporter.warn(
-          Warning.Kind.RECORDING,
-          recording + ": does not say when its units were observed, so they count as silent in the other trials, and "
-              + "their rates are too low. Convert it again, and fit in a new directory.");
-    }
+    warnOfMisleadingMeans();
     Provenance provenance = network.provenance();
     int fold = request.fold == null ? defaultFold(provenance, first) : request.fold;
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
@@ -221,6 +210,21 @@ public final class CompareJob {
     return new Result(
         results, inputs.checkpointLoop(), heldOutFold, singleTrials, denoising, Optional.empty(), folder,
         files, reporter.warnings());
+  }
+
+  private void warnOfMisleadingMeans() {
+    if (!FitMethod.of(network.config()).learnsMeanResponses()) {
+      reporter.warn(
+          Warning.Kind.NOT_COMPARED,
+          "This compares only means over trials that had other signals. The network has learned single trials, so judge it by the bits "
+              + "per spike of its fit.");
+    }
+    if (PartlyObserved.lacksTimes(recording.path())) {
+      reporter.warn(
+          Warning.Kind.RECORDING,
+          recording + ": does not say when its units were observed, so they count as silent in the other trials, and "
+              + "their rates are too low. Convert it again, and fit in a new directory.");
+    }
   }
 
   private List<SessionComparison> compareSessions(
