@@ -22,7 +22,7 @@ record CountDifferences(int pairs, long[] alone, long[] sums, long[] squares, do
       int[] changed = pair.changed().spikes(from, to);
       int[] alone = pair.alone().spikes(from, to);
       for (int neuron = 0; neuron < neurons; neuron++) {
-        long difference = changed[neuron] - alone[neuron];
+        long difference = (long) changed[neuron] - alone[neuron];
         undisturbed[neuron] += alone[neuron];
         sums[neuron] += difference;
         squares[neuron] += difference * difference;
