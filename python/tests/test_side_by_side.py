@@ -319,8 +319,8 @@ class OwnResultsTest(InFolder):
         for max_bytes in 0, 1 << 20:
             with mock.patch.object(kept_file, "_MAX_KEPT_BYTES", max_bytes):
                 replaced, whole = entrain.Scan.open("plain")
-            for trials in replaced.spikes, replaced.intracellular:
-                self.assertRaisesRegex(entrain.EntrainError, "was replaced by a later call", trials)
+            self.assertRaisesRegex(entrain.EntrainError, "was replaced by a later call", replaced.spikes)
+            self.assertRaisesRegex(entrain.EntrainError, "was replaced by a later call", replaced.intracellular)
             self.assertEqual((list(whole.intracellular().neurons), len(whole.spikes().conditions)), ([4], 2))
 
     def test_should_not_take_the_spikes_of_an_earlier_perturbation(self) -> None:
