@@ -37,6 +37,7 @@ record ResponseRecorder(TimeConfig time, int neurons, List<TimeBins> binnings, b
   }
 
   /** The response in each set of bins. */
+  @SuppressWarnings("EnumOrdinal") // the probes list the periods of each binning in this order
   List<TrialResponse> responses(SimulatedTrial trial) {
     return IntStream.range(0, binnings.size()).mapToObj(
         set -> new TrialResponse(
