@@ -159,7 +159,7 @@ class FitOnGpuIT {
     FitJob.run(FitRequest.of(network, recording, spec), withGpus(new JobListener() {
       private int launchesBefore;
 
-      /** A whole batch can end before its first trial is reported, so the launches at the report before it count, too. */
+      // A whole batch can end before its first trial is reported, so the launches at the report before it count, too.
       @Override
       public synchronized void advanced(String phase, long done, long total) {
         int launches = gpus.driver(0).launches("steps_lif_alone_f32") + gpus.driver(0).launches("trials_lif_narrow_f32");

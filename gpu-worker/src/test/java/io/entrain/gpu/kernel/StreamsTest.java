@@ -25,8 +25,11 @@ class StreamsTest {
   private void allocateAndReleaseBeside() {
     CompletableFuture.runAsync(() -> {
       DeviceBuffer array = second.call(() -> second.integers(MEMORY / 5));
-      second.release();
-      Reference.reachabilityFence(array);
+      try {
+        second.release();
+      } finally {
+        Reference.reachabilityFence(array);
+      }
     }).orTimeout(1, TimeUnit.MINUTES).join();
   }
 
