@@ -355,9 +355,9 @@ class FitJobIT {
   }
 
   @Test
-  void shouldAskForTheGpusOfItsContextInThePilotRun() {
+  void shouldAskForTheGpusOfItsContextInTheInitialPass() {
     JobContext context = new JobContext(1, 2, JobContext.Trainer.LOCAL, JobListener.NONE);
     assertThatThrownBy(() -> FitJob.run(FitRequest.of(network(), recording, SPEC), context)).hasMessageStartingWith("`gpu`=2");
-    assertThat(FitPlan.read(network()).orElseThrow().decisions(FitPlan.Stage.CALIBRATION)).isEmpty();
+    assertThat(FitPlan.read(network())).isEmpty();
   }
 }
