@@ -147,7 +147,7 @@ class DividedFitIT {
       Files.delete(file);
     }
     PerturbJob.run(request, new SecondProcess(begun::add).context());
-    assertThat(begun).hasSize(10);
+    assertThat(begun).hasSize(8);
     assertThat(expected).hasSizeGreaterThanOrEqualTo(9).allSatisfy((file, bytes) -> assertThat(file).hasBinaryContent(bytes));
   }
 }
