@@ -52,10 +52,11 @@ class SignalsTest(unittest.TestCase):
             np.testing.assert_allclose(hand.data[1:, :, 0], np.sin(2.3 * times_s[1:]), atol=0.005)
 
     def test_returns_the_held_out_trials_of_pooled_sessions(self) -> None:
+        trials = 120  # a filter shows only what stands out of the scatter between trials
         random = np.random.default_rng(1)
-        hands = random.normal(size=(2, TRIALS, 1, 1)).repeat(20, axis=2)
+        hands = random.normal(size=(2, trials, 1, 1)).repeat(20, axis=2)
         counts = [random.poisson(0.5 * np.exp(0.6 * hand * gains)) for hand, gains in zip(hands, ([1, -1, 1], [-1, 1]))]
-        tables = [{"side": np.resize(["right", "left", "left"], TRIALS)}] * 2
+        tables = [{"side": np.resize(["right", "left", "left"], trials)}] * 2
         recording = entrain.convert(
             counts, self.folder / "pooled.h5", tables, source_bin=0.02, bin=0.02, by="side", folds=2,
             signals={"hand": np.concatenate(hands)})
@@ -71,10 +72,10 @@ class SignalsTest(unittest.TestCase):
         np.testing.assert_array_equal(held.signals.hand.data, recording.signals().hand.data[place])
         self.assertEqual(held.conditions, recording.trials.condition[held.trial].tolist())
         self.assertEqual(np.sign(held.filters.hand.weights.sum(axis=(1, 2))).tolist(), [1, -1, 1, -1, 1])
-        np.testing.assert_array_equal(network.predict_trials(session=2).glm_hz, held.glm_hz[held.trial >= TRIALS][:, :, 3:])
+        np.testing.assert_array_equal(network.predict_trials(session=2).glm_hz, held.glm_hz[held.trial >= trials][:, :, 3:])
         self.assertEqual(len(held.to_pandas()), np.isfinite(held.counts).sum())
         self.assertEqual(network.predict().model_hz.shape, (2, 20, 5))
-        self.assertEqual(len(network.plot().axes), 3 + (held.trial[0] < TRIALS))
+        self.assertEqual(len(network.plot().axes), 3 + (held.trial[0] < trials))
 
         for perturbation in ({}, {"silence": entrain.by_index([4])}):
             spikes = network.simulate(60, seed=1, **perturbation)  # type: ignore[arg-type]
