@@ -54,7 +54,7 @@ trial_rates() {
   # Processors then need about the same time on every machine.
   many=$((500 * $(nproc) / conditions + 20))
   [ -z "$small" ] || many=40
-  # A perturbation also has two trials without it for each of its own.
+  # For each perturbed trial, two unperturbed trials are simulated, too.
   trials_a_second $many $((3 * conditions)) perturb --silence 'neuron <= 10'
   compare_results 'perturbations/*.h5'
   trials_a_second $((4 * many)) "$conditions" test

@@ -55,7 +55,7 @@ public record TrialDefinition(
     return new TrialDefinition(streams, number, first, stimulus, targets, feedForwardRates, trialCurrents, perturbation);
   }
 
-  /** This trial with another perturbation in place of its own. */
+  /** A copy of this trial with a different perturbation. */
   public TrialDefinition with(@Nullable NeuronPerturbation other) {
     return new TrialDefinition(streams, number, currentsNumber, stimulus, targets, feedForwardRates, trialCurrents, other);
   }

@@ -17,7 +17,7 @@ public final class FloatVoltageNoise {
     this.numbers = numbers;
   }
 
-  /** Adds the noise in a pass of its own. */
+  /** Adds the noise in a separate pass. */
   public void addTo(float[] potentials, NeuronBlock block) {
     kernel.add(amplitude, numbers, first, potentials, FloatNeuronArrays.BEGIN + block.from(), block.size());
   }

@@ -32,7 +32,7 @@ final class FilterChoice {
   private static final int MAX_COSINES = 600;
   private static final int MAX_PREDICTORS = 15_000_000;
 
-  /** With more conditions, each has too few trials for filters of its own. */
+  /** With more conditions, each has too few trials for a separate filter. */
   private static final int MAX_CONDITIONS = 4;
 
   /** The speed and the size of a signal are measured in at most so many trials. */
