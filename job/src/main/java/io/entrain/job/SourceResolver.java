@@ -58,7 +58,7 @@ public final class SourceResolver {
     }
     InitOptions options = new InitOptions(
         Objects.requireNonNullElse(sources.tasks, resolver.chosenTasks().size()), resolver.targets(), resolver.feedForwardRates(), 1,
-        sources.stimulusLimit == null ? StimulusFile.LARGEST_STORED : (long) sources.stimulusLimit << 30,
+        sources.stimulusLimit == null ? StimulusFile.MAX_STORED_BYTES : (long) sources.stimulusLimit << 30,
         new NeuronChoice(Optional.ofNullable(sources.trainOnly), Optional.ofNullable(sources.holdOutNeurons), sources.embed),
         new WiringOptions(
             SynapseSource.of("wiring", sources.wiring, sources.wiringColumns, sources.wiringAxes).map(EdgeFile::read),

@@ -41,7 +41,7 @@ public record DataSizes(int neurons, int plasticInputs, int covariances, Network
     long targets = product(real * neurons, (long) tasks * time.targetRows());
     boolean drawable = config.generators().stimulus().plugin().equals(ArgumentCatalog.STIMULUS);
     boolean drawn = drawable && stimulus > ExperimentGenerator.LARGEST_STIMULUS;
-    long stimulusFile = drawable && stimulus > StimulusFile.LARGEST_STORED ? 0 : stimulus;
+    long stimulusFile = drawable && stimulus > StimulusFile.MAX_STORED_BYTES ? 0 : stimulus;
     boolean stored = config.numerics().covariance() instanceof CovarianceConfig.Stored;
     long numbers = Math.round(product(neurons, network.covarianceLength()) * (stored ? unshared : 1));
     boolean byRows = config.numerics().byRows();

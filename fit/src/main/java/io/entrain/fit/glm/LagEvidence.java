@@ -34,7 +34,7 @@ final class LagEvidence {
   private static final double RIDGE = 0.1;
 
   /** A further penalty, relative to the sums of squares, for a channel that is constant in a session. */
-  private static final double LEAST_RIDGE = 1e-9;
+  private static final double MIN_RIDGE = 1e-9;
 
   /** The sums of one channel in one session. The last predictor is a constant, and those before it are the cosines. */
   static final class Sums {
@@ -74,7 +74,7 @@ final class LagEvidence {
       DMatrixRMaj projections = new DMatrixRMaj(order.length, 2 * units);
       int constant = gram.length - 1;
       double differences = Vectors.mean(Vectors.of(constant - 1, i -> gram[i][i] + gram[i + 1][i + 1] - 2 * gram[i][i + 1]));
-      double least = LEAST_RIDGE * (gram[constant][constant] + gram[0][0] + 1);
+      double least = MIN_RIDGE * (gram[constant][constant] + gram[0][0] + 1);
       for (int row = 0; row < order.length; row++) {
         factor.add(row, row, least + (order[row] == constant ? 0 : RIDGE * differences));
         for (int column = 0; column < 2 * units; column++) {

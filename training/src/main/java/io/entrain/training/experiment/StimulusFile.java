@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 public final class StimulusFile {
   /** Default size in bytes above which a stimulus that can be drawn again is not stored. */
-  public static final long LARGEST_STORED = 100_000_000;
+  public static final long MAX_STORED_BYTES = 100_000_000;
   private static final String DATASET = "X_stim";
   /** Attribute that is 1 if a stimulus that is not stored is kept in memory. Without it, the stimulus is drawn in each trial. */
   private static final String DRAWN_ONCE = "drawn_once";

@@ -60,7 +60,7 @@ public record InitOptions(
 
   /** Options for an initialisation in which a plugin generates the rates of the feed-forward neurons. */
   public InitOptions(int tasks, @Nullable TargetSource targets, int threads) {
-    this(tasks, targets, null, threads, StimulusFile.LARGEST_STORED, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
+    this(tasks, targets, null, threads, StimulusFile.MAX_STORED_BYTES, NeuronChoice.ALL, WiringOptions.NONE, GivenSettings.NONE);
   }
 
   /** The same options with parameters that the user gives besides {@code entrain.conf}. */

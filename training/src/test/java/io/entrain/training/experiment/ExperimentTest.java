@@ -79,7 +79,7 @@ class ExperimentTest {
 
   @Test
   void shouldDrawAStimulusAboveTheLimitOnceWithItsStoredValues() throws IOException {
-    Path stored = withStimulusLimit("stored", StimulusFile.LARGEST_STORED);
+    Path stored = withStimulusLimit("stored", StimulusFile.MAX_STORED_BYTES);
     Path drawn = withStimulusLimit("drawn", 1);
     assertThat(drawn.resolve("X_stim.h5").toFile()).size().isLessThan(5000);
     assertThat(Experiment.read(ExperimentDirectory.open(drawn)).tasks()).extracting(TaskTables::stimulus)
