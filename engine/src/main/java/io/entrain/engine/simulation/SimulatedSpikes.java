@@ -72,6 +72,17 @@ public record SimulatedSpikes(int[] steps, int[] neurons) {
     return count == size() ? this : new SimulatedSpikes(Arrays.copyOf(keptSteps, count), Arrays.copyOf(keptNeurons, count));
   }
 
+  /** The spikes without those that a perturbation would silence. All others stay as they are. */
+  public SimulatedSpikes without(NeuronPerturbation perturbation) {
+    Builder kept = new Builder();
+    for (int spike = 0; spike < size(); spike++) {
+      if (!perturbation.silences(steps[spike], neurons[spike])) {
+        kept.add(steps[spike], neurons[spike]);
+      }
+    }
+    return kept.build();
+  }
+
   /** Joins the spikes of ranges of neurons, which must be in ascending order. */
   public static SimulatedSpikes join(List<SimulatedSpikes> ranges) {
     if (ranges.size() == 1) {

@@ -57,6 +57,7 @@ public final class ExperimentFiles {
   static final String FEED_FORWARD_RATES = "rateX.h5";
   static final String STIMULATIONS = "stimulation.h5";
   static final String SIGNALS = "signals.h5";
+  public static final String READOUT = "readout.h5";
   public static final String TRIAL_CURRENTS = "X_trial.h5";
   public static final String RECORDED_VARIABILITY = "recorded-variability.h5";
   static final String INITIAL = "init.h5";
@@ -72,7 +73,7 @@ public final class ExperimentFiles {
   static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
-          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, INITIAL, PARAMETERS,
+          STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, READOUT, INITIAL, PARAMETERS,
           StartingCouplingsFile.NAME, NeuronAttributes.FILE, ColumnOrigins.FILE, GivenSettings.FILE_NAME, OPTIONS,
           PROVENANCE);
 
