@@ -20,6 +20,11 @@ public record ExperimentConfig(
     return new ExperimentConfig(time, others, dynamics, numerics, generators, samples, seed, digest);
   }
 
+  /** The same network with other trials. */
+  public ExperimentConfig with(TimeConfig other) {
+    return new ExperimentConfig(other, population, dynamics, numerics, generators, samples, seed, digest);
+  }
+
   /** Parameters of the equations: cells, synaptic currents, noise, and the learning rule. */
   public record Dynamics(CellConfig cell, SynapseConfig synapses, NoiseConfig noise, LearningConfig learning) {}
 

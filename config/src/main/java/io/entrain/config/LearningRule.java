@@ -8,7 +8,14 @@ public enum LearningRule {
    */
   BALANCED,
   /** As the master branch of TrainSpikingNet.jl: a larger weight step, and generated targets around the mean current of the network. */
-  ORIGINAL;
+  ORIGINAL,
+  /** The initial weights are copied from a rate network that was trained by gradients, and never change. */
+  TEACHER;
+
+  /** Whether the network is complete with its initial weights, and must not be trained. */
+  public boolean hasCopiedWeights() {
+    return this == TEACHER;
+  }
 
   /** Whether a network with static synapses gets generated targets for which it fires, on average, as often as without plastic ones. */
   public boolean keepsMeanRate() {

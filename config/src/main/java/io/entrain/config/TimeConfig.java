@@ -15,6 +15,12 @@ public record TimeConfig(
     double synapticDelayMs,
     double leadInMs,
     double feedForwardEveryMs) {
+  /** The same with another duration after stim_off. */
+  public TimeConfig withDuration(double durationMs) {
+    return new TimeConfig(
+        dtMs, stimOnMs, stimOffMs, durationMs, learnEveryMs, widMs, u0SkipMs, synapticDelayMs, leadInMs, feedForwardEveryMs);
+  }
+
   /** Duration of a trial, ms. */
   public double trainTimeMs() {
     return stimOffMs + trainDurationMs;

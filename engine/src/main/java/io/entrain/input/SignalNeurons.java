@@ -4,13 +4,16 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.PluginConfig;
 
 /**
- * The feed-forward neurons that {@link EventResponses} and {@link EventPulses} leave silent, because a fit lets them follow the signals of
- * each trial. They come just before the tonic ones.
+ * The feed-forward neurons that {@link EventResponses}, {@link EventPulses} and {@link TaskInputs} leave silent, because they follow the
+ * signals of each trial. They come just before the tonic ones.
  */
 public record SignalNeurons(int first, int count) {
   public static SignalNeurons of(ExperimentConfig config) {
     PluginConfig args = config.generators().feedForwardRates();
     int all = config.population().feedForward();
+    if (TaskInputs.areInputsOf(config)) {
+      return new SignalNeurons(0, all - 1);
+    }
     boolean responses = args.plugin().equals(EventResponses.class.getName());
     if (!responses && !args.plugin().equals(EventPulses.class.getName())) {
       return new SignalNeurons(0, 0);

@@ -38,6 +38,7 @@ import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronChoice;
 import io.entrain.training.initialisation.InitOptions;
@@ -105,6 +106,7 @@ public final class InitJob {
 
   public static Result run(InitRequest request, JobContext context) {
     request.check();
+    CopiedNetwork.refuseTask(request.directory, "init");
     GivenSettings.requireNoCopy(request.directory);
     return context.run(reporter -> {
       InitJob job = new InitJob(request, reporter);

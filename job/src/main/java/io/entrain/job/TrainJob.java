@@ -5,6 +5,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.TrainOptions;
 import io.entrain.training.TrainingListener;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.ExperimentDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class TrainJob implements TrainingListener {
 
   private Result run(ExperimentDirectory directory, JobContext context) {
     ExperimentConfig config = directory.loaded().experiment();
+    CopiedNetwork.refuseTraining(request.directory(), config);
     Backend backend = HardwareChoice.backend(reporter.context(), directory, 0);
     reporter.report(new Started(request));
     reporter.advanced(Reporter.TRAINING, 0, request.options().loops());

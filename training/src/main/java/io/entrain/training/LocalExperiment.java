@@ -6,6 +6,7 @@ import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.RunLock;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -73,6 +74,7 @@ public record LocalExperiment(
       Path directory, InitOptions options, TargetDivision division, ProgressListener progress, Consumer<ExperimentFiles> otherFiles) {
     ConfigException.requireAtLeast(1, "threads", options.threads());
     try (RunLock _ = RunLock.forCommand(directory, progress::warn)) {
+      CopiedNetwork.refuseTask(directory, "init");
       ExperimentDirectory renewed = ExperimentDirectory.openForInitialisation(directory, options.settings());
       ExperimentConfig config = renewed.loaded().experiment();
       SharedInitialisation.requireNoCheckpoints(directory, config);
@@ -95,6 +97,7 @@ public record LocalExperiment(
   /** As the other method. {@code until}: whether to train from the newest checkpoint, if there is one, up to the loop of the options. */
   public List<LoopSummary> train(TrainOptions options, boolean until, int threads, TrainingListener listener) {
     ConfigException.requireAtLeast(1, "threads", threads);
+    CopiedNetwork.refuseTraining(directory.path(), config());
     directory.loaded().notes().forEach(listener::warn);
     try (RunLock _ = RunLock.forCommand(directory.path(), listener::warn)) {
       return new LocalTrainer(backend, directory.path(), Experiment.read(directory), directory.plugins(), listener)

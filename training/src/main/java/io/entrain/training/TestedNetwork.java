@@ -129,7 +129,7 @@ public final class TestedNetwork {
       Consumer<String> warnings) {
     CheckpointStore store = new CheckpointStore(directory, experiment.config().digest());
     if (wanted == null && store.highestLoop().isEmpty()) {
-      if (!Rewiring.isResult(directory)) {
+      if (!experiment.config().dynamics().learning().rule().hasCopiedWeights() && !Rewiring.isResult(directory)) {
         warnings.accept("there is no checkpoint: testing the untrained network");
       }
       return WeightsId.UNTRAINED;

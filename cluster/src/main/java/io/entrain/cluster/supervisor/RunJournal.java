@@ -150,7 +150,7 @@ final class RunJournal implements AutoCloseable {
     if (kind == EpochKind.INITIAL_PASS) {
       candidates.clear();
     } else {
-      initialisation.requireSameParameters();
+      initialisation.requireTrainable();
       candidates.find();
     }
     epoch = next;

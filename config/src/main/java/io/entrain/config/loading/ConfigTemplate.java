@@ -25,7 +25,9 @@ public enum ConfigTemplate {
   /** Input neurons that follow the signals of each trial, to be added to {@link #EVENTS} or {@link #PULSES}. */
   SIGNALS,
   /** A balanced network in which a recording is embedded. */
-  BALANCED;
+  BALANCED,
+  /** A network that learns a task. */
+  TASK;
 
   /** Column in which comments begin. */
   private static final int COMMENTS = 33;

@@ -18,6 +18,7 @@ public enum WeightStep {
     return switch (learning.rule()) {
       case ORIGINAL -> ORIGINAL;
       case BALANCED -> LEAST_SQUARES;
+      case TEACHER -> NONE;
     };
   }
 }

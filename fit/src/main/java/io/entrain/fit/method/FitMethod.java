@@ -25,6 +25,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A recording with signals is fitted by the {@link Signals} method that belongs to the chosen inputs.
  */
-public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals {
+public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals, Task {
   /** The options of a fit that not every method supports, as far as the user has asked for them. */
   record Options(boolean couplings, boolean trialCurrents, boolean cellTypes, @Nullable Integer hidden) {}
 
@@ -73,7 +74,8 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals {
 
   /** The method for a network with these parameters. Input neurons from files or plugins count as tiled ones. */
   static FitMethod of(ExperimentConfig config) {
-    FitMethod method = all().stream().filter(each -> each.recognises(config)).findFirst().orElse(new Tiled(false));
+    FitMethod method =
+        Stream.concat(Stream.of(new Task()), all().stream()).filter(each -> each.recognises(config)).findFirst().orElse(new Tiled(false));
     return SignalNeurons.of(config).exist() ? method.withSignals().orElse(method) : method;
   }
 

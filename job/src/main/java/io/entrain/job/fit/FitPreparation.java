@@ -21,6 +21,7 @@ import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.NetworkReleases;
 import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.Rewiring;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
   Prepared prepare() {
     Path directory = request.directory;
     Rewiring.refuseResult(directory, "fit");
+    CopiedNetwork.refuseTask(directory, "fit");
     int folds = LearnedRecording.folds(recording.session());
     int fold = Objects.requireNonNullElse(request.spec.fold, 0);
     if (fold > folds) {

@@ -31,6 +31,7 @@ import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.StoredDesign;
 import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -76,6 +77,7 @@ public final class SweepJob implements SweepListener {
   public static Result run(SweepRequest request, JobContext context) {
     request.check();
     Rewiring.refuseResult(request.directory, "sweep");
+    CopiedNetwork.refuseTask(request.directory, "sweep");
     List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
     int threads = SideBySide.networks(context, combinations.size(), () -> Sweep.sizes(request.directory, combinations));
     return context.withThreads(threads)

@@ -101,7 +101,9 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
         : Collections.nCopies(targets.size(), new TaskStimulus.Stored(NeuronTable.empty(range)));
     List<SparseRates> rates = files.readFeedForwardRates();
     requireSameTasks(files, ExperimentFiles.STIMULUS, stimulus, targets);
-    requireUsable(files, plasticSynapses, targets);
+    if (!config.dynamics().learning().rule().hasCopiedWeights()) {
+      requireUsable(files, plasticSynapses, targets);
+    }
     if (rates.size() != 1) {
       requireSameTasks(files, ExperimentFiles.FEED_FORWARD_RATES, rates, targets);
     }

@@ -56,18 +56,30 @@ public record SignalCode(SignalLayout layout, List<SignalFeatures> features) {
   void requireKnown(int signal, float[] trial) {
     String start = "`signals` " + SafeText.printable(layout.signals().get(signal).name()) + ": ";
     double[] timesS = IntStream.range(SignalLayout.MARGIN, layout.steps() - SignalLayout.MARGIN).mapToDouble(SignalLayout::timeS).toArray();
-    if (select(each -> each.signal() == signal && each.kind() != Kind.VALUE).largest(trial, timesS) > MAX_DENSITY) {
+    SignalCode events = select(each -> each.signal() == signal && each.kind() != Kind.VALUE && each.kind() != Kind.RECTIFIED);
+    if (events.largest(trial, timesS) > MAX_DENSITY) {
       throw new ConfigException(start + "has over three times as many events at once as any trial that the network has learned");
     }
+    requireKnownValues(start, signal, trial);
+  }
+
+  /** The part of {@link #requireKnown} for time series. {@code start}: that of the message. {@code trial}: any number of steps. */
+  void requireKnownValues(String start, int signal, float[] trial) {
+    int width = layout.width();
     for (SignalFeatures each : select(some -> some.signal() == signal).features) {
+      boolean rectified = each.kind() == Kind.RECTIFIED; // no neuron stands for a sign that the training trials lack
       for (int axis = 0; axis < each.knots().size(); axis++) {
         double lowest = each.knots().get(axis).getFirst();
         double highest = each.knots().get(axis).getLast();
         double excess = MAX_EXCESS * (highest - lowest);
-        for (int at = each.columns().get(axis); at < trial.length; at += layout.width()) {
-          if (trial[at] < lowest - excess || trial[at] > highest + excess) {
+        double min = rectified && lowest == 0 ? 0 : lowest - excess;
+        double max = rectified && highest == 0 ? 0 : highest + excess;
+        for (int at = each.columns().get(axis); at < trial.length; at += width) {
+          if (trial[at] < min || trial[at] > max) {
+            String name = layout.signals().get(signal).channels().get(at % width - layout.firstColumn(signal));
+            String channel = rectified ? "channel " + SafeText.printable(name) + ": " : "";
             String problem = "has the value %.4g, but the network has learned values from %.4g to %.4g; is its unit the same?";
-            throw new ConfigException(start + String.format(Locale.ROOT, problem, trial[at], lowest, highest));
+            throw new ConfigException(start + channel + String.format(Locale.ROOT, problem, trial[at], lowest, highest));
           }
         }
       }

@@ -42,13 +42,20 @@ public record SignalFeatures(
     /** The events, or the value of a time series, at a range of lags. */
     FILTER,
     /** The square of the distance of a time series from its middle knot, at a range of lags. */
-    SQUARE_FILTER
+    SQUARE_FILTER,
+    /** The value of a time series times the scale, which may be negative, where this product is positive. */
+    RECTIFIED
   }
 
   /** Features that are no filter. */
   public SignalFeatures(
       Kind kind, int signal, List<Integer> columns, List<List<Double>> knots, int intervals, double aheadS, int conditions, double scale) {
     this(kind, signal, columns, knots, intervals, aheadS, conditions, scale, null);
+  }
+
+  /** One sign of a channel with this range of values. */
+  public static SignalFeatures rectified(int signal, int column, double lowest, double highest, double scale) {
+    return new SignalFeatures(Kind.RECTIFIED, signal, List.of(column), List.of(List.of(lowest, highest)), 0, 0, 1, scale);
   }
 
   /** The lags, if these features are a filter. */
@@ -59,7 +66,7 @@ public record SignalFeatures(
   /** The number of functions of one condition. */
   private int ofCondition() {
     int splines = intervals + 2;
-    return lags != null ? lags.size() : kind == Kind.EVENT ? 1 : columns.size() == 2 ? splines * splines : splines;
+    return lags != null ? lags.size() : kind == Kind.EVENT || kind == Kind.RECTIFIED ? 1 : columns.size() == 2 ? splines * splines : splines;
   }
 
   public int size() {
@@ -98,6 +105,8 @@ public record SignalFeatures(
       } else if (kind == Kind.EVENT) {
         // The first row of the inputs lasts for the whole lead-in, which would multiply its events.
         rows[row][at] += row == 0 ? 0 : scale * trial[(step - 1) * width + columns.getFirst()];
+      } else if (kind == Kind.RECTIFIED) {
+        rows[row][at] += Math.max(0, scale * trial[step * width + columns.getFirst()]);
       } else if (columns.size() == 1) {
         addSplines(rows[row], at, place(0, trial[step * width + columns.getFirst()]), scale);
       } else {

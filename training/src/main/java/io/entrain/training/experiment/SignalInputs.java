@@ -12,7 +12,7 @@ import io.entrain.input.SparseRates;
  */
 public record SignalInputs(SignalCode code, int first, TimeConfig time) {
   /** The rate of a neuron whose feature is 1. An event is then two spikes. */
-  private static final double PEAK_HZ = 400;
+  static final double PEAK_HZ = 400;
 
   /** The rates of these neurons in a trial, Hz, {@code [row][neuron]}. */
   public double[][] ratesHz(float[] trial, int condition) {

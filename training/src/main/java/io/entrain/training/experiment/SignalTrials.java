@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  * of the task itself are only their means. Logs, figures and checkpoints thus have a part for each task, however many trials there are.
  *
  * @param tasks the number of all tasks, which take turns
+ * @param targets those of each trial; empty if a teacher has given the weights, which need none
  * @param given values for all trials in place of the recorded ones, by the index of their signal
  */
 public record SignalTrials(
@@ -34,7 +35,8 @@ public record SignalTrials(
   /** The tables of the trial with this number. */
   TaskTables select(TaskTables means, int trial) {
     int index = trial / tasks % signals.size();
-    return inTrial(means, withGiven(signals.get(index))).withTargets(targets.get(index));
+    TaskTables own = inTrial(means, withGiven(signals.get(index)));
+    return targets.isEmpty() ? own : own.withTargets(targets.get(index));
   }
 
   /** The inputs of a trial of this task with any signals. */
@@ -68,9 +70,11 @@ public record SignalTrials(
     int[] tasks = all.stream().flatMapToInt(each -> each.signals.stream().mapToInt(_ -> each.task)).toArray();
     new TrialSignals(inputs.code().layout(), tasks, all.stream().flatMap(each -> each.signals.stream()).toList()).addTo(writer);
     List<RealArray> rows = all.stream().flatMap(each -> each.targets.stream()).flatMap(table -> Arrays.stream(table.rows())).toList();
-    long[] shape = {tasks.length, inputs.time().targetRows(), rows.getFirst().length()};
-    writer.blocks(TARGETS, ElementType.of(rows.getFirst().precision()), shape, rows.size(), row -> rows.get(row).array())
-        .text(CODE, Json.exactText(inputs.code())).attribute("/", FIRST, inputs.first()).write(files.path(ExperimentFiles.SIGNALS));
+    if (!rows.isEmpty()) {
+      long[] shape = {tasks.length, inputs.time().targetRows(), rows.getFirst().length()};
+      writer.blocks(TARGETS, ElementType.of(rows.getFirst().precision()), shape, rows.size(), row -> rows.get(row).array());
+    }
+    writer.text(CODE, Json.exactText(inputs.code())).attribute("/", FIRST, inputs.first()).write(files.path(ExperimentFiles.SIGNALS));
   }
 
   /** Reads those of each task, with the targets of some neurons; empty if the network has no signals. */
@@ -78,19 +82,21 @@ public record SignalTrials(
     if (!Files.exists(files.path(ExperimentFiles.SIGNALS))) {
       return List.of();
     }
-    List<NeuronTable> targets = files.readRows(ExperimentFiles.SIGNALS, TARGETS, files.config().time().targetRows(), range);
+    boolean copied = files.config().dynamics().learning().rule().hasCopiedWeights();
+    List<NeuronTable> targets =
+        copied ? List.of() : files.readRows(ExperimentFiles.SIGNALS, TARGETS, files.config().time().targetRows(), range);
     try (Hdf5File file = Hdf5File.open(files.path(ExperimentFiles.SIGNALS))) {
       TrialSignals all = TrialSignals.read(file);
       SignalInputs inputs =
           new SignalInputs(Json.readExact(file.text(CODE), SignalCode.class), (int) file.integer("/", FIRST), files.config().time());
       return IntStream.range(0, tasks).mapToObj(task -> {
         int[] own = Indices.where(all.trials().length, trial -> all.trials()[trial] == task);
-        if (own.length == 0 || all.trials().length != targets.size()) {
+        if (own.length == 0 || !copied && all.trials().length != targets.size()) {
           throw new DataFileException(file.path(), "its trials", "must have signals and targets of each condition; fit again");
         }
         return new SignalTrials(
-            inputs, task, tasks, IntStream.of(own).mapToObj(all.values()::get).toList(), IntStream.of(own).mapToObj(targets::get).toList(),
-            Map.of());
+            inputs, task, tasks, IntStream.of(own).mapToObj(all.values()::get).toList(),
+            copied ? targets : IntStream.of(own).mapToObj(targets::get).toList(), Map.of());
       }).toList();
     }
   }

@@ -8,6 +8,7 @@ import io.entrain.network.Coverage;
 import io.entrain.network.InitialActivity;
 import io.entrain.training.checkpoint.CheckpointPart;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.CopiedNetwork;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -43,11 +44,12 @@ public final class SharedInitialisation {
   }
 
   /**
-   * If the directory is initialised, checks that the parameters have not changed since.
+   * Checks that the weights are not those of a teacher and, if the directory is initialised, that the parameters have not changed since.
    *
    * @throws ConfigException naming each parameter that has changed, with both values
    */
-  public void requireSameParameters() {
+  public void requireTrainable() {
+    CopiedNetwork.refuseTraining(directory.path(), config);
     if (isComplete()) {
       Experiment.requireInitialised(directory);
     }
