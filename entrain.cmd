@@ -41,7 +41,7 @@ rem COMMAND is the first argument, or the one after --debug. The others are not 
 set "COMMAND=%~1"
 if "%COMMAND%"=="--debug" set "COMMAND=%~2"
 rem These commands simulate. The others only read, print or draw, and must start quickly.
-for %%c in (quickstart fit cross-validate embed plan init import train test perturb sweep analyse analyze compare shell verify devices node engine) do (
+for %%c in (quickstart fit cross-validate embed train-task plan init import train test perturb sweep analyse analyze compare shell verify devices node engine) do (
   if "%COMMAND%"=="%%c" (
     set "COLLECTOR=-XX:+UseParallelGC"
     set "PROFILE=@%OPTIONS%"

@@ -30,6 +30,7 @@ from .scan import Scan
 from .screen import Screen
 from .spikes import Spikes
 from .synapses import Synapses
+from .task import TaskNetwork, train_task
 from .training import Training
 from .trial_prediction import TrialPrediction
 
@@ -38,6 +39,6 @@ __version__ = "0.10.0"
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",
     "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run",
-    "Scan", "Screen", "Spikes", "Synapses", "TestResults", "Training", "TrialPrediction", "by_id", "by_index", "compare", "connect",
-    "convert", "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb",
+    "Scan", "Screen", "Spikes", "Synapses", "TaskNetwork", "TestResults", "Training", "TrialPrediction", "by_id", "by_index", "compare",
+    "connect", "convert", "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb", "train_task",
 ]  # fmt: skip

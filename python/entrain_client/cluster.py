@@ -20,9 +20,12 @@ from .document import document_of
 from .given_tables import saved_perturbation, saved_sources
 from .http_connection import Connection, NoNodeAnswersError
 from .messages import folder_for_arguments
-from .options import CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, InitOptions, PerturbOptions, SweepOptions, TestOptions
+from .options import (
+    CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, InitOptions, PerturbOptions, SweepOptions, TestOptions, Time,
+    TrainTaskOptions)
 from .record import Record
 from .signatures import Unpack, takes
+from .task import saved_task
 from .token_file import read_token
 from .units import Neurons
 
@@ -214,6 +217,29 @@ class Cluster:
         """
         with folder_for_arguments() as folder, saved_sources(Path(folder), dict(options, rates=rates, ntrials=trials)) as passed:
             return self._submit(directory, {"job": jobs.of("embed", passed)}, priority, nodes, send_as, key)
+
+    @takes(TrainTaskOptions)
+    def submit_train_task(
+        self,
+        directory: Union[str, Path],
+        inputs: FileOrData,
+        outputs: FileOrData,
+        *,
+        step: Optional[Time] = None,
+        held_out_trials: Optional[Iterable[Any]] = None,
+        priority: int = 0,
+        nodes: Optional[int] = None,
+        send_as: Optional[str] = None,
+        key: Optional[str] = None,
+        **options: "Unpack[TrainTaskOptions]",
+    ) -> "Run":
+        """Lets the cluster do what :func:`train_task` does, and returns the run. Other options are those of :meth:`submit_fit`.
+
+        After a fetch, :func:`open` gives the network with its score.
+        """
+        with folder_for_arguments() as folder:
+            passed = saved_task(Path(folder), inputs, outputs, options, step, held_out_trials)
+            return self._submit(directory, {"job": jobs.of("train-task", passed)}, priority, nodes, send_as, key)
 
     @takes(SweepOptions)
     def submit_sweep(

@@ -12,6 +12,7 @@ from .options import ImportOptions
 from .recordings import FittedNetwork
 from .results import PerturbationResults
 from .signatures import Unpack, takes
+from .task import RESULT, TaskNetwork
 
 _WRITTEN_HERE = "# Written by entrain_client. Parameters that are given to open() replace this file.\n"
 
@@ -24,7 +25,8 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
     a network that was initialised otherwise is refused when it is used, unless :meth:`Experiment.init` is called first.
 
     A file that you have written yourself is never replaced. Without parameters, the file is used as it is; ``init`` creates one with
-    default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`.
+    default parameters if there is none. A directory that :func:`fit` has made gives a :class:`FittedNetwork`, and one of
+    :func:`train_task` a :class:`TaskNetwork`.
     """
     directory = Path(directory)
     if directory.is_file():
@@ -35,6 +37,8 @@ def open(directory: "Union[str, os.PathLike[str]]", **parameters: object) -> Exp
         _write_parameters(directory / PARAMETERS, parameters)
     elif alignment.read_json(directory / "provenance.json").get("selection") and alignment.recording_files(directory):
         return FittedNetwork.open(directory)
+    elif (directory / RESULT).is_file() and (directory / "task.h5").is_file():
+        return TaskNetwork(directory)
     network = Experiment(directory)
     network._stated = parameters
     return network

@@ -29,16 +29,16 @@ def _converted(name: str, value: object, form: str) -> object:
         return [part for text in command.texts(name, value) for part in text.split(",")]
     if form == "array":
         return command.texts(name, value)
-    if name == "bin":
-        return _seconds(str(value))
+    if name in ("bin", "step"):
+        return _seconds(name, str(value))
     return bool(value) if form == "boolean" else value
 
 
-def _seconds(time: str) -> float:
+def _seconds(name: str, time: str) -> float:
     """The control API takes times as numbers of seconds."""
     if found := re.fullmatch(r"(\d*\.?\d+) *(m?)s", time.strip()):
         return float(found[1]) / (1000 if found[2] else 1)
-    raise EntrainError(f"bin = {time!r}: must be a number of seconds, or a text such as '20ms'")
+    raise EntrainError(f"{name} = {time!r}: must be a number of seconds, or a text such as '20ms'")
 
 
 def file_fields(job: Mapping[str, Any]) -> List[str]:

@@ -221,6 +221,21 @@ class TestOptions(TypedDict, total=False):
     gpu: Optional[int]
 
 
+class TrainTaskOptions(TypedDict, total=False):
+    dale: Optional[bool]
+    seed: Optional[int]
+    neurons: Optional[int]
+    batches: Optional[int]
+    held_out: Optional[int]
+    choice: Optional[str]
+    input_names: Texts
+    output_names: Texts
+    no_plot: Optional[bool]
+    format: Optional[str]
+    threads: Optional[int]
+    gpu: Optional[int]
+
+
 # The options without a value, and those for which False is the flag with 'no-'.
 SWITCHES = {
     "blocks",

@@ -45,6 +45,7 @@ import io.entrain.request.ResultsRequest;
 import io.entrain.request.RewireRequest;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.request.TrainTaskRequest;
 import io.entrain.result.provenance.Release;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,7 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
           new Group(
               "Fit a recording", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
               CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
+          new Group("Learn a task", TrainTaskRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
               AnalyseRequest.class, EmbedRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class,

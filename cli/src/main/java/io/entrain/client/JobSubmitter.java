@@ -18,6 +18,7 @@ import io.entrain.request.InitSources;
 import io.entrain.request.PerturbRequest;
 import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
+import io.entrain.request.TrainTaskRequest;
 import io.entrain.result.provenance.ProvenanceFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -57,7 +58,7 @@ public final class JobSubmitter {
           sender.provideForFit(directory, submission.as(), all.recording, all.spec());
       case FitRequest _,CrossValidateRequest _ ->
           sender.provide(directory, submission.as(), true, local.flatMap(JobSubmitter::learnedRecording).stream().toList());
-      case InitRequest _,EmbedRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
+      case InitRequest _,EmbedRequest _,TrainTaskRequest _ when local.isEmpty() -> Objects.requireNonNullElse(submission.as(), directory);
       case SweepRequest _ -> sender.provide(directory, submission.as(), true, local.map(JobSubmitter::sourcesOutside).orElse(List.of()));
       default -> sender.provide(directory, submission.as(), request.createsDirectory());
     };

@@ -88,7 +88,8 @@ public final class NewParameterFile {
     return hasOnly(directory, _ -> false);
   }
 
-  private static boolean hasOnly(Path directory, Predicate<Path> expected) {
+  /** Whether all files of a directory are expected. */
+  public static boolean hasOnly(Path directory, Predicate<Path> expected) {
     try (Stream<Path> content = Files.list(directory)) {
       return content.allMatch(expected);
     } catch (IOException e) {

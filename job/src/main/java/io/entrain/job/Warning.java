@@ -60,7 +60,9 @@ public record Warning(Kind kind, String message) {
     /** A learned stimulation has an effect that the given type of its neurons cannot have. */
     CELL_TYPES,
     /** The responses change in the course of the session, so that the score depends on how the folds are made. */
-    DRIFT
+    DRIFT,
+    /** The network explains less than half of the variance of the wanted outputs of its task. */
+    UNSOLVED_TASK
   }
 
   public Warning {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** A request that a cluster can take. It works in one data directory, and can be repeated with the same result. */
 public abstract sealed class Submittable extends Request
-    permits CrossValidateRequest, EmbedRequest, FitRequest, InitRequest, PerturbRequest, SweepRequest, TestRequest {
+    permits CrossValidateRequest, EmbedRequest, FitRequest, InitRequest, PerturbRequest, SweepRequest, TestRequest, TrainTaskRequest {
   private static final String KIND = "kind";
 
   @JsonIgnore
@@ -64,6 +64,6 @@ public abstract sealed class Submittable extends Request
   /** Whether the job creates its data directory if there is none. */
   public final boolean createsDirectory() {
     return this instanceof InitRequest || this instanceof FitRequest || this instanceof CrossValidateRequest
-        || this instanceof EmbedRequest;
+        || this instanceof EmbedRequest || this instanceof TrainTaskRequest;
   }
 }

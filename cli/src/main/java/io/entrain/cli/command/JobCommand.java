@@ -15,6 +15,7 @@ import io.entrain.request.ImportRequest;
 import io.entrain.request.PerturbRequest;
 import io.entrain.request.Request;
 import io.entrain.request.Submittable;
+import io.entrain.request.TrainTaskRequest;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Command;
 public class JobCommand extends BaseCommand {
   /** The commands that have a brief result. */
   private static final Set<Class<?>> BRIEF =
-      Set.of(FitRequest.class, CrossValidateRequest.class, EmbedRequest.class, PerturbRequest.class);
+      Set.of(FitRequest.class, CrossValidateRequest.class, EmbedRequest.class, TrainTaskRequest.class, PerturbRequest.class);
 
   final Request request;
   final SharedOptions.Threads threads = new SharedOptions.Threads();

@@ -29,6 +29,7 @@ import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
+import io.entrain.job.learning.TrainTaskJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CompareRequest;
@@ -48,6 +49,7 @@ import io.entrain.request.RewireRequest;
 import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.request.TrainTaskRequest;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
@@ -104,6 +106,9 @@ public final class JobOutputs implements JobOutput.Provider {
       case EmbedRequest embed -> new Shown<>(
           new EmbedOutput(screen, command, embed.directory, Format.parse(embed.format)), context -> EmbedJob.run(embed, context),
           EmbedOutput::printAll);
+      case TrainTaskRequest task -> new Shown<>(
+          new JobConsole(screen, figures), context -> TrainTaskJob.run(task, context),
+          (console, result) -> ShortOutputs.task(console, result, task.directory));
       case SweepRequest sweep -> new Shown<>(
           new SweepOutput(screen, false, Format.parse(sweep.format)), context -> SweepJob.run(sweep, context),
           SweepOutput::print);

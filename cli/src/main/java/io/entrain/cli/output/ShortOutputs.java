@@ -7,10 +7,12 @@ import io.entrain.job.RewireJob;
 import io.entrain.job.fit.ListedResult;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.job.fit.ResultsJob;
+import io.entrain.job.learning.TrainTaskJob;
 import io.entrain.result.provenance.StoredResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Prints the results of the jobs that have only a few lines to say. */
 final class ShortOutputs {
@@ -28,6 +30,12 @@ final class ShortOutputs {
     console.endStep();
     console.screen.line(SafeText.printableWords(result.directory() + " begins with the changed weights of " + result.origin()));
     console.screen.result(result);
+  }
+
+  static void task(JobConsole console, TrainTaskJob.Result result, Path directory) {
+    List<Path> figures = console.draw(result.document().files(), directory);
+    console.show(result.document(), directory, figures.isEmpty() ? Map.of() : Map.of("Figure", figures.getFirst()));
+    console.screen.result(result.json());
   }
 
   static void report(JobConsole console, ReportJob.Result result) {

@@ -18,6 +18,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.request.TrainTaskRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,7 +66,7 @@ public final class JobInputs {
       case EmbedRequest embed -> List.of(new GivenSettings("set", embed.set));
       case FitRequest fit -> List.of(new GivenSettings("set", fit.spec.set));
       case CrossValidateRequest all -> List.of(new GivenSettings("set", all.choices.set));
-      case TestRequest _,PerturbRequest _ -> List.of(GivenSettings.NONE);
+      case TestRequest _,PerturbRequest _,TrainTaskRequest _ -> List.of(GivenSettings.NONE);
     };
   }
 

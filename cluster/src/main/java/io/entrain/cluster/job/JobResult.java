@@ -17,6 +17,8 @@ import io.entrain.job.Warning;
 import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
+import io.entrain.job.learning.TaskScore;
+import io.entrain.job.learning.TrainTaskJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.job.variant.NetworkResult;
 import io.entrain.training.initialisation.InitReport;
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = JobResult.Fitted.class, name = "fit"),
   @JsonSubTypes.Type(value = JobResult.CrossValidated.class, name = "cross-validate"),
   @JsonSubTypes.Type(value = JobResult.Embedded.class, name = "embed"),
+  @JsonSubTypes.Type(value = JobResult.TaskTrained.class, name = "train-task"),
   @JsonSubTypes.Type(value = JobResult.Swept.class, name = "sweep"),
   @JsonSubTypes.Type(value = JobResult.Tested.class, name = "test"),
   @JsonSubTypes.Type(value = JobResult.Perturbed.class, name = "perturb")
@@ -130,6 +133,13 @@ public sealed interface JobResult {
     static Optional<JobResult> of(EmbedJob.Result result) {
       return Optional.ofNullable(result.evaluation())
           .map(evaluation -> new Embedded(evaluation.weights().loop(), result.warnings(), evaluation.document()));
+    }
+  }
+
+  /** Of {@code train-task}. {@code control}: the score of a network without recurrence. */
+  record TaskTrained(TaskScore network, TaskScore control, List<Warning> warnings, @Nullable ObjectNode document) implements JobResult {
+    static JobResult of(TrainTaskJob.Result result) {
+      return new TaskTrained(result.summary().network(), result.summary().control(), result.warnings(), Json.of(result.document()));
     }
   }
 

@@ -18,6 +18,7 @@ import io.entrain.job.fit.CrossValidationJob;
 import io.entrain.job.fit.DirectoryIdentity;
 import io.entrain.job.fit.FitJob;
 import io.entrain.job.fit.PerturbFoldsJob;
+import io.entrain.job.learning.TrainTaskJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.request.CrossValidateRequest;
 import io.entrain.request.EmbedRequest;
@@ -27,6 +28,7 @@ import io.entrain.request.PerturbRequest;
 import io.entrain.request.Submittable;
 import io.entrain.request.SweepRequest;
 import io.entrain.request.TestRequest;
+import io.entrain.request.TrainTaskRequest;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.output.OutputCheck;
 import java.nio.file.Path;
@@ -76,6 +78,7 @@ final class JobStages {
       case FitRequest fit -> JobResult.Fitted.of(shown(FitJob.run(fit, context)));
       case CrossValidateRequest all -> JobResult.CrossValidated.of(shown(CrossValidationJob.run(all, context)));
       case EmbedRequest embed -> JobResult.Embedded.of(shown(EmbedJob.run(embed, context)));
+      case TrainTaskRequest task -> Optional.of(JobResult.TaskTrained.of(shown(TrainTaskJob.run(task, context))));
       case SweepRequest sweep -> JobResult.Swept.of(shown(SweepJob.run(sweep, context)));
       case TestRequest test -> Optional.of(JobResult.Tested.of(shown(TestJob.run(test, context))));
       case PerturbRequest perturb when DirectoryIdentity.of(directory) instanceof DirectoryIdentity.Study ->

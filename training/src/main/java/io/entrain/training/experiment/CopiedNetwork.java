@@ -22,7 +22,7 @@ public final class CopiedNetwork {
 
   /** Refuses the directory of a task for a job that would make its network anew. */
   public static void refuseTask(Path directory, String job) {
-    Path stored = directory.resolve(ExperimentFiles.PARAMETERS); // the parameter file may have been edited since
+    Path stored = directory.resolve(ExperimentFiles.PARAMETERS); // entrain.conf may have been edited since
     if (Files.isRegularFile(stored) && TextFile.read(stored).contains(TaskInputs.class.getName())) {
       throw new ConfigException(
           "%s: has a network that has learned a task, which '%s' would replace by one that learns by least squares; use a new directory"

@@ -12,10 +12,11 @@ import java.util.function.Consumer;
 
 /** Initialises a data directory with the files of another one that has the same parameters, but with other targets and initial weights. */
 public final class ExperimentCopy {
-  /** The files that are written anew. Those of the parameters and the provenance contain paths. */
+  /** The files that are written anew, or describe the original weights. Those of the parameters and the provenance contain paths. */
   private static final Set<String> REPLACED = Set.of(
       ExperimentFiles.PLASTIC_INDEX, ExperimentFiles.PLASTIC_WEIGHTS, ExperimentFiles.TARGETS, ExperimentFiles.PARAMETERS,
       GivenSettings.FILE_NAME, ExperimentFiles.OPTIONS, ExperimentFiles.PROVENANCE, ExperimentFiles.TRIAL_CURRENTS,
+      ExperimentFiles.TASK, ExperimentFiles.TASK_TRIALS,
       ExperimentFiles.CHANGE_PENALTY, ExperimentFiles.STIMULATIONS, ExperimentFiles.SIGNALS);
 
   private ExperimentCopy() {}

@@ -69,13 +69,17 @@ public final class ExperimentFiles {
   /** What the directory was made from, and how. */
   public static final String PROVENANCE = "provenance.json";
 
+  /** The score of a network that has learned a task, and the trials and losses behind it. */
+  public static final String TASK = "task.json";
+  public static final String TASK_TRIALS = "task.h5";
+
   /** All files that an initialisation can consist of. Some are optional. */
   static final Set<String> ALL =
       Set.of(
           STATIC_INDEX, STATIC_WEIGHTS, PLASTIC_INDEX, PLASTIC_WEIGHTS, CHANGE_PENALTY, STIMULUS, TARGETS, RATES, FEED_FORWARD_RATES,
           STIMULATIONS, TRIAL_CURRENTS, RECORDED_VARIABILITY, TRANSFER, SIGNALS, READOUT, INITIAL, PARAMETERS,
           StartingCouplingsFile.NAME, NeuronAttributes.FILE, ColumnOrigins.FILE, GivenSettings.FILE_NAME, OPTIONS,
-          PROVENANCE);
+          TASK, TASK_TRIALS, PROVENANCE);
 
   /** Dataset with the group of each neuron, and its attribute. */
   static final String GROUP = "wpIndexIn/group";

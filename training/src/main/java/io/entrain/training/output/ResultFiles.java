@@ -49,7 +49,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .file("X_trial.h5", hdf5("private")).file("recorded-variability.h5", hdf5("variance")).file("init.h5", hdf5("ns0"))
       .file("param.json", json("FloatPrecision", "Lexc")).file("provenance.json", json("format_version", "program"))
       .file("signals.h5", hdf5("signals/values")).file("transfer.h5", hdf5("current")).file("init-options.txt", beginning("--[a-z]"))
-      .file("wpUncorrected.h5", hdf5("wpPenaltyIndex/values")).file("recorded-columns.txt", beginning("[0-9a-f]{16} "))
+      .file("wpUncorrected.h5", hdf5("wpPenaltyIndex/values")).file("task.json", json("settings", "control"))
+      .file("task.h5", hdf5("control_loss")).file("recorded-columns.txt", beginning("[0-9a-f]{16} "))
       .file("readout.h5", hdf5("readout_weights"));
 
   public static final ResultFiles ESTIMATION = NONE.file("estimated-rates.h5", FileKind.recording("estimated_rates"));
@@ -120,6 +121,10 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .tableOfFigure("analysis-weights", "percent,excitatory").tableOfFigure("analysis-similarity", "similarity,weight")
       .tableOfFigure("analysis-eigenvalues", "real,imaginary,magnitude")
       .figureWithTable("analysis-selectivity", "neuron,rate_hz,selectivity");
+
+  /** What the training of a task writes besides the files of an initialisation. */
+  public static final String TASK_FIGURE = "task";
+  public static final ResultFiles TASK = NONE.figures(TASK_FIGURE);
 
   public static final ResultFiles EMBEDDING = NONE.file("embedding.json", json("sources", "network"));
 
