@@ -158,6 +158,17 @@ public final class Entrain {
     return fitted(directory, options.run(directory, null));
   }
 
+  /**
+   * Trains a network on a task, and scores it in held-out single trials. The same call returns the stored result.
+   *
+   * @param inputs {@code [trial][step][channel]}
+   * @param outputs the wanted ones at the end of each step, in the same form; NaN where nothing is asked
+   * @throws ConfigException if the arrays are no task, if the training diverges, or if the directory has another network
+   */
+  public static TaskResult trainTask(Path directory, float[][][] inputs, float[][][] outputs, TaskOptions options) {
+    return options.run(directory, inputs, outputs);
+  }
+
   private static FitResult fitted(Path directory, FitJob.Result result) {
     FailedFitException.throwIfFailed(directory, result.warnings());
     return FitResult.of(open(directory), result);

@@ -8,6 +8,7 @@ import io.entrain.job.export.ExportFormat;
 import io.entrain.job.export.ExportedFiles;
 import io.entrain.job.export.ExportedNetwork;
 import io.entrain.job.export.NetworkExport;
+import io.entrain.job.export.ReadoutArchive;
 import io.entrain.network.SynapseTable;
 import io.entrain.request.ExportRequest;
 import io.entrain.result.provenance.StoredNetwork;
@@ -19,7 +20,9 @@ import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.training.readout.ReadoutFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -60,15 +63,17 @@ public final class ExportJob {
     directory.loaded().parameters().stream().filter(parameter -> parameter.key().equals("cell_model"))
         .forEach(model -> format.requireCells(model.value()));
     Path folder = Objects.requireNonNullElse(request.into, directory.path().resolve(format.folder()));
-    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.of(format));
+    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.of(format), ReadoutArchive.FILES);
     InferredSigns.warning(StoredNetwork.in(directory)).ifPresent(reporter::warn);
     Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
     SynapseTable synapses = new LearnedReader(directory, reporter::warn)
         .restore(experiment, Checkpoints.chosenOrLatest(directory, RestorePoint.ofOption(request.restore))).synapses();
     ExportedNetwork network = ExportedNetwork.of(experiment, synapses, request.task - 1, request.trial - 1);
     reporter.hold(List.of(HeldResults.Name.of(folder)));
-    List<Path> files = NetworkExport.write(
-        network, NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), format, folder);
+    List<Path> files = new ArrayList<>(
+        NetworkExport
+            .write(network, NeuronAttributes.read(directory.path(), RecordedUnits.of(experiment.config()).allNeurons()), format, folder));
+    files.addAll(ReadoutArchive.write(ReadoutFile.read(directory.files()).map(ReadoutFile::readout), experiment.config().time(), folder));
     NetworkExport.missingParts(network, format).ifPresent(text -> reporter.warn(Warning.Kind.RUN, text));
     return new Result(files.getFirst(), files, reporter.warnings());
   }

@@ -40,14 +40,19 @@ final class InferredSigns {
     return FitMethod.of(network.config()).hasHiddenPopulation();
   }
 
+  private static boolean isCopied(StoredNetwork network) {
+    return network.config().dynamics().learning().rule().hasCopiedWeights();
+  }
+
   private static boolean areInferred(StoredNetwork network) {
-    return !hasHidden(network) && StoredDesign.of(network).design().start().couplings();
+    return !hasHidden(network) && !isCopied(network) && StoredDesign.of(network).design().start().couplings();
   }
 
   private static boolean areUndeclared(StoredNetwork network) {
     InitSources sources = network.provenance().sources();
+    boolean freeSigns = isCopied(network) && !network.config().dynamics().learning().bounds().exist();
     return (sources == null || sources.excitatory == null)
-        && (hasHidden(network) || areInferred(network) || network.provenance().fit() != null);
+        && (hasHidden(network) || areInferred(network) || network.provenance().fit() != null || freeSigns);
   }
 
   /** The warning for results that tell excitatory from inhibitory neurons; empty if these are what the user has declared. */

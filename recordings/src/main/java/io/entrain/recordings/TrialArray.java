@@ -88,6 +88,21 @@ public record TrialArray(int steps, int channels, List<float[]> trials) {
     return new TrialArray((int) shape[1], size / (int) shape[1], trials);
   }
 
+  /** Copies the value of an option, {@code [trial][step][channel]}. */
+  public static TrialArray of(String option, float[][][] values) {
+    int steps = values.length == 0 ? 0 : values[0].length;
+    int channels = steps == 0 ? 0 : values[0][0].length;
+    if (channels == 0
+        || Arrays.stream(values).anyMatch(rows -> rows.length != steps || Arrays.stream(rows).anyMatch(row -> row.length != channels))) {
+      throw new ConfigException("`" + option + "`: must have one or more trials, all with the same steps and channels");
+    }
+    return new TrialArray(steps, channels, Arrays.stream(values).map(rows -> {
+      float[] trial = new float[steps * channels];
+      IntStream.range(0, steps).forEach(step -> System.arraycopy(rows[step], 0, trial, step * channels, channels));
+      return trial;
+    }).toList());
+  }
+
   /** The numbers of one trial, {@code [step][channel]}. */
   public float[][] rows(int trial) {
     return IntStream.range(0, steps).mapToObj(step -> Arrays.copyOfRange(trials.get(trial), step * channels, (step + 1) * channels))

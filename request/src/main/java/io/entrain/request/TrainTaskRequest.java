@@ -107,6 +107,14 @@ public final class TrainTaskRequest extends Submittable {
     return noPlot ? null : format;
   }
 
+  /** As {@link #check}, for a caller that has the arrays in memory. */
+  public void checkWithoutFiles() {
+    TrainTaskRequest complete = copy(this);
+    complete.inputs = Path.of("");
+    complete.outputs = Path.of("");
+    complete.check();
+  }
+
   @Override
   void checkTogether() {
     if (inputs == null || outputs == null) {

@@ -60,6 +60,11 @@ record Task() implements FitMethod {
   }
 
   @Override
+  public boolean connectsRecordedUnits() {
+    return false;
+  }
+
+  @Override
   public Optional<String> whyNoInputChanges() {
     return Optional.of("this network follows the inputs of each trial; give it other `inputs`");
   }

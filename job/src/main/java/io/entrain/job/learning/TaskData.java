@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * @param heldOut the trials that are not learned, from 0 and ascending
  */
 record TaskData(TrialArray inputs, TrialArray wanted, List<String> inputNames, List<String> outputNames, int[] heldOut, ChoiceRule choice) {
-  private static final String OUTPUTS = "outputs";
+  static final String OUTPUTS = "outputs";
 
   /** Time and memory of the teacher grow with the channels and with the length of a trial. */
   private static final int MAX_CHANNELS = 512;
@@ -32,9 +32,7 @@ record TaskData(TrialArray inputs, TrialArray wanted, List<String> inputNames, L
   private static final double MAX_OUTPUT = 1e12;
 
   /** Throws a {@link ConfigException} if the arrays are no task. */
-  static TaskData read(TrainTaskRequest request) {
-    TrialArray inputs = TrialArray.read(TaskTrials.INPUTS, Objects.requireNonNull(request.inputs));
-    TrialArray wanted = TrialArray.read(OUTPUTS, Objects.requireNonNull(request.outputs));
+  static TaskData of(TrainTaskRequest request, TrialArray inputs, TrialArray wanted) {
     if (inputs.trials().size() != wanted.trials().size() || inputs.steps() != wanted.steps()) {
       throw new ConfigException(
           "`inputs` has the shape %s, but `outputs` has %s: both must have the same trials and steps"

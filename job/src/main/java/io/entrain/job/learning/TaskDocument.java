@@ -99,16 +99,16 @@ final class TaskDocument {
     List<Panel> panels = new ArrayList<>();
     for (int channel : IntStream.range(0, Math.min(MAX_SHOWN_CHANNELS, data.wanted().channels())).toArray()) {
       List<Series> series = new ArrayList<>();
+      List<Series> asked = new ArrayList<>();
       for (int trial = 0; trial < Math.min(MAX_SHOWN_TRIALS, record.trials().length); trial++) {
         float[][] outputs = record.outputs().get(trial);
         float[][] wanted = data.wanted().rows(record.trials()[trial]);
         String label = channel == 0 ? "trial " + (record.trials()[trial] + 1) : "";
         series.add(Series.line(label, Colours.group(trial), timesMs, Vectors.of(points, point -> outputs[point * stride][channel])));
-        series.add(
-            Series.line(
-                channel == 0 && trial == 0 ? "wanted" : "", Colours.BLACK, timesMs,
-                Vectors.of(points, point -> wanted[point * stride][channel])).dashed());
+        double[] values = Vectors.of(points, point -> wanted[point * stride][channel]);
+        asked.add(Series.line(channel == 0 && trial == 0 ? "wanted" : "", Colours.BLACK, timesMs, values).dashed());
       }
+      series.addAll(asked);
       String name = "output " + Axis.shortened(data.outputNames()).get(channel);
       panels.add(Panel.around("", Axis.of("time (ms)", 0, (double) data.wanted().steps() * stepMs), name, series));
     }

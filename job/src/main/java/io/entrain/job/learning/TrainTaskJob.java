@@ -22,6 +22,7 @@ import io.entrain.job.JobContext;
 import io.entrain.job.NewParameterFile;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
+import io.entrain.recordings.TrialArray;
 import io.entrain.request.TrainTaskRequest;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.Provenance;
@@ -88,13 +89,24 @@ public final class TrainTaskJob {
 
   public static Result run(TrainTaskRequest request, JobContext context) {
     request.check();
-    return context.run(
-        reporter -> new TrainTaskJob(request.directory, reporter.during("reading the task", () -> TaskData.read(request)), reporter)
-            .run(request));
+    Path inputs = Objects.requireNonNull(request.inputs);
+    Path outputs = Objects.requireNonNull(request.outputs);
+    return context.run(reporter -> {
+      reporter.advanced("reading the task", 0, 1);
+      TaskData data = TaskData.of(request, TrialArray.read(TaskTrials.INPUTS, inputs), TrialArray.read(TaskData.OUTPUTS, outputs));
+      return new TrainTaskJob(request.directory, data, reporter).run(request, List.of(inputs, outputs));
+    });
   }
 
-  private Result run(TrainTaskRequest request) {
-    List<Path> arrays = List.of(Objects.requireNonNull(request.inputs), Objects.requireNonNull(request.outputs));
+  /** The same for arrays in memory, in place of the files of the request. */
+  public static Result run(TrainTaskRequest request, TrialArray inputs, TrialArray outputs, JobContext context) {
+    request.checkWithoutFiles();
+    return context
+        .run(reporter -> new TrainTaskJob(request.directory, TaskData.of(request, inputs, outputs), reporter).run(request, List.of()));
+  }
+
+  /** {@code arrays}: the files that were read. */
+  private Result run(TrainTaskRequest request, List<Path> arrays) {
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
     reporter.outputs().reading(arrays).advising("give another directory").require(directory, ResultFiles.INITIALISATION, ResultFiles.TASK);
     if (!Files.exists(parameters) && Files.isDirectory(directory)
@@ -152,6 +164,7 @@ public final class TrainTaskJob {
     StepSeries inputHz = inputRates(new SignalInputs(code, 0, config.time()), data.inputs().select(training).trials(), settings.step());
     SquaredError loss = new SquaredError(new StepSeries(data.wanted().channels(), settings.step(), data.wanted().select(training).trials()));
     TransferFunction cell = TransferFunctions.withWhiteNoise(config, opened.plugins())[0];
+    reporter.advanced(Teacher.PHASE, 0, settings.batches());
     TaskTables tables = TaskTrials.tables(config, code, data.inputs().select(data.scored()));
     TaskNetwork network =
         TaskNetwork.of(opened, tables, data, settings.design(), Teacher.train(settings.design(), cell, inputHz, loss, reporter));
