@@ -104,7 +104,10 @@ def saved_task(
 
 def _trials(given: Iterable[Any], inputs: str, folder: Path) -> str:
     """Indices or a mask as the command takes them: counted from 1, with a range for each run of neighbours."""
-    chosen = data.array("held_out_trials", given).values
+    array = data.array("held_out_trials", given)
+    chosen = array.numbers("held_out_trials")
+    if chosen.dtype == bool and not all(axis.counts_from_zero for axis in array.axes):
+        raise EntrainError("held_out_trials: is a mask with labels, which the trials do not have; give its to_numpy()")
     if chosen.dtype == bool and chosen.ndim == 1:
         if Path(inputs).parent == folder and len(chosen) != len(np.load(inputs, mmap_mode="r")):
             raise EntrainError(f"held_out_trials: is a mask of {len(chosen)} trials: must have a value for each trial")

@@ -6,7 +6,7 @@ from typing import Any, List, NamedTuple, Optional
 
 import numpy as np
 
-from . import data
+from . import data, labels
 from .errors import EntrainError
 from .forms import TIME, TRIAL, Array
 
@@ -19,22 +19,21 @@ class Saved(NamedTuple):
     step_s: Optional[float] = None
 
 
-def saved(name: str, given: Any, folder: Path) -> str:
-    """The path of a file with an array (trials, time, channels) or (trials, time). ``name``: that of the argument."""
-    return described(name, given, folder).file
-
-
 def described(name: str, given: Any, folder: Path) -> Saved:
-    """As ``saved``, with what the labels of the array say. Named axes may have any order."""
+    """Saves an array (trials, time, channels) or (trials, time), whose named axes may have any order. ``name``: that of the argument."""
     if isinstance(given, (str, os.PathLike)):
         return Saved(os.fspath(given))
     array = data.array(name, given)
     if len(array.axes) not in (2, 3):
         raise EntrainError(f"{name}: has the shape {array.values.shape}: must be (trials, time, channels)")
     array = _ordered(name, array)
+    for axis in array.axes:
+        axis.require_used(name)
+    if labels.is_shuffled(array.axes[0]):
+        raise EntrainError(f"{name}: its trials have the order {labels.listed(array.axes[0].keys)}; sort them, or give it without labels")
     file = folder / f"{name}.npy"
     with np.errstate(over="ignore"):  # the command refuses what becomes infinite
-        np.save(file, np.ascontiguousarray(array.numbers(name), np.float32))
+        np.save(file, array.numbers(name).astype(np.float32, order="C"))
     channels = array.axes[2] if len(array.axes) == 3 else None
     names = None if channels is None or channels.counts_from_zero else [str(key) for key in channels.keys]
     return Saved(str(file), names, _step_s(name, array))

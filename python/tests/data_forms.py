@@ -501,6 +501,29 @@ def parameters(random: Generator) -> Groups:
         {"sig": masked(random, values)[1]}, {"sig": mixed(random, pd.Series(values))}])
 
 
+def _task_array(names: str) -> "Callable[[Generator], Groups]":
+    """``names``: the argument with the names of the channels."""
+
+    def forms(random: Generator) -> Groups:
+        values = random.random((TRIALS, ROWS, 2))
+        unasked, hidden = masked(random, values)
+        yield Group(values, [*unlabelled(values), labelled(random, values, trial=None, time=None, channel=None)], [values[0, 0]])
+        yield Group(unasked, [hidden])
+        yield Group(values, [], [labelled(random, values, trial=np.arange(TRIALS), time=None, channel=None)])
+        times_s = STEP_S * np.arange(ROWS)
+        stated = xarray.DataArray(values.T, {"side": ["left", "right"], "time": times_s}, ["side", "time", "trial"])
+        uneven = xarray.DataArray(values, {"time": times_s**2}, ["trial", "time", "side"])
+        yield Group(values, [stated], [uneven], plain_others={"step": STEP_S, names: ["left", "right"]})
+
+    return forms
+
+
+def _held_out_trials(random: Generator) -> Groups:
+    chosen = random.choice(TRIALS, 2, replace=False)
+    mask = np.isin(np.arange(TRIALS), chosen)
+    yield Group(chosen, [chosen.tolist(), chosen[::-1], mask, pd.Series(mask)], [mask[1:], -1 - chosen, mixed(random, pd.Series(mask))])
+
+
 Forms = Callable[[Generator], Groups]
 
 # By the name of the argument, or by those of the call and the argument. A scan has a list in place of some values.
@@ -513,6 +536,8 @@ ARGUMENTS: Dict[str, Forms] = {
     **dict.fromkeys(("neuron_map", "sigma"), vector), **dict.fromkeys(("targets", "feedforward_rates"), activity),
     **dict.fromkeys(("wiring", "static_wiring"), wiring), **dict.fromkeys(("stimulations", "perturbations"), periods),
     **dict.fromkeys(("set", "parameters"), parameters),
+    **{f"{call}.{name}s": _task_array(f"{name}_names") for call in ("train_task", "submit_train_task") for name in ("input", "output")},
+    "step": time, "held_out_trials": _held_out_trials,
     "rates": rates, "stimulus": stimulus, "drive": drive, "drive_pattern": drive_pattern, "mix": mix,
     **dict.fromkeys(("shift", "strength"), lambda random: iter([_amount(random, "cue")])),
     **dict.fromkeys(("scan.shift", "scan.strength"), lambda random: iter([_amounts(random, "cue")])),

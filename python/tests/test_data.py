@@ -21,7 +21,7 @@ from unittest import mock
 
 import h5py
 import numpy as np
-from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, Convertible, Unknown, overstated, without_index
+from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, TRIALS, Convertible, Unknown, overstated, without_index
 from libraries import xarray
 
 import entrain_client as entrain
@@ -32,7 +32,8 @@ PARAMETERS = dict(Ncells=N, LX=0, learn_every=1000 * STEP_S, stim_on=0, stim_off
 # Arguments that take more than texts, numbers and files, and yet no data. Further options go the way of those that other calls name.
 NO_DATA = {
     "ax", "options", "signal_kind", "settings", "connect.url", "request.body", "CrossValidation.compare.other",
-    "CrossValidation.plot.effects", "example_recording.window", "Training.throw.arguments"}
+    "CrossValidation.plot.effects", "example_recording.window", "Training.throw.arguments", "train_task.neurons",
+    "submit_train_task.neurons"}
 # The control API has no field for signals.
 REFUSED = {"submit_test.signals", "submit_perturb.signals"}
 
@@ -75,6 +76,7 @@ def scan(**given: Any) -> None:
 
 SESSION: Dict[str, Any] = {"session": {1: STARTS + 0.5}}
 RATES: Dict[str, Any] = {"rates": np.ones((ROWS, N))}
+TASK: Dict[str, Any] = dict.fromkeys(("inputs", "outputs"), np.ones((TRIALS, ROWS, 2)))
 FIT = ("fitted", "recording.h5")
 CALLS: Dict[str, Callable[..., object]] = {
     "by_id": lambda ids: marked(entrain.by_id, ids),
@@ -85,6 +87,7 @@ CALLS: Dict[str, Callable[..., object]] = {
     "fit": lambda **given: entrain.fit(*FIT, **given),
     "cross_validate": lambda **given: entrain.cross_validate(*FIT, **given),
     "embed": lambda **given: entrain.embed("embedded", **{**RATES, **given}),
+    "train_task": lambda **given: entrain.train_task("task", **{**TASK, **given}),
     "import_run": lambda **given: entrain.import_run("original", "imported", **given),
     **{f"Experiment.{name}": lambda name=name, **given: getattr(network(), name)(**given) for name in ("init", "test", "perturb", "sweep")},
     "Experiment.screen": lambda **given: network().screen(**given),
@@ -101,6 +104,7 @@ CALLS: Dict[str, Callable[..., object]] = {
     "Cluster.submit_fit": lambda **given: cluster().submit_fit(*FIT, **given),
     "Cluster.submit_cross_validation": lambda **given: cluster().submit_cross_validation(*FIT, **given),
     "Cluster.submit_embed": lambda **given: cluster().submit_embed("network", **{**RATES, **given}),
+    "Cluster.submit_train_task": lambda **given: cluster().submit_train_task("network", **{**TASK, **given}),
 }
 # An embedding has no neurons with ids yet, so it gets only the forms that need none.
 WITHOUT_IDS = {"embed.static_wiring", "submit_embed.static_wiring"}

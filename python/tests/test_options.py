@@ -48,6 +48,8 @@ PERIOD = {"from": "0.05s", "to": "cue+200ms"}
 IN_PYTHON = {"from": None, "to": None, "during_s": (0.05, "cue+200ms")}
 SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
 RAMPS = np.linspace(0, 1, 5)[:, None] * [1, -0.5]
+PULSES = np.random.default_rng(1).normal(size=(8, 10, 2))
+TASK = dict(inputs="task.npz", outputs="task.npz", seed=1, neurons=64, batches=5)
 CASES = {
     "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:], WITH_SIGNALS],
     "cross-validate": [Case(None, {**FITS[0].flags, "seeds": 1}), *FITS[1:]],
@@ -87,6 +89,10 @@ CASES = {
             dataset="rates", time_axis="first", rows="1:10", bin="20ms", seed=1, set=EMBEDDING + ", wpee = 0.5, X_bale = 0.4", nloops=100,
             ntrials=10, static_wiring="synapses.npz", static_wiring_columns="weight=g", static_wiring_axes="pre,post")),
     ],
+    "train-task": [
+        Case(None, dict(TASK, step="20ms", dale=True, held_out=3, input_names="a,b", output_names="c,d", format="svg"), dict(step=0.02)),
+        Case(None, dict(TASK, held_out_trials="2:3,6", choice="largest", no_plot=True), dict(held_out_trials=[5, 1, 2], inputs=PULSES)),
+    ],
     "sweep": [Case("plain", dict(set="penlambda = 0.4, 0.8", seeds=2, nloops=2, ntrials=2, format="svg"))],
     "train": [
         Case("trained", dict(nloops=3, restore=2, correlation_interval=2, save_best=True, checkpoint_every="1h", checkpoint_loops=2)),
@@ -122,6 +128,7 @@ def write_inputs() -> None:
     np.save("weights.npy", 0.5 * np.eye(32, k=16))
     np.savez("synapses.npz", g=np.pad(0.5 * np.eye(16, 32, k=16), ((0, 84), (0, 68))))
     Path("synapses.csv").write_text("from,to,weight\n" + "".join(f"{neuron % 16 + 1},{neuron + 17},0.5\n" for neuron in range(16)))
+    np.savez("task.npz", inputs=PULSES, outputs=PULSES.cumsum(1))
     np.save("ramps.npy", RAMPS)
     np.save("ramp.npy", RAMPS[:, :1])
     Path("scan.csv").write_text("name,silence\nfirst,1:2\nsecond,3:4\n")
@@ -230,6 +237,8 @@ class OptionsTest(unittest.TestCase):
         given, network = self.keywords(kind, case), entrain.Experiment(directory)
         if kind in ("fit", "cross-validate", "embed"):
             getattr(entrain, kind.replace("-", "_"))(directory, _source(kind, case), **given)
+        elif kind == "train-task":
+            entrain.train_task(directory, **given)
         elif kind == "sweep":
             network.sweep(2, seeds=2, trials=2, format="svg", penlambda=[0.4, 0.8])
         elif kind == "train":
@@ -249,7 +258,7 @@ class OptionsTest(unittest.TestCase):
             settings: Dict[str, Any] = {"checkpoint_seconds": 3600} if given.pop("checkpoint_every", None) else {}
             job = self.cluster.submit(directory, given.pop("nloops", None), **given, **settings)
         else:
-            job = getattr(self.cluster, "submit_" + kind)(directory, **given)
+            job = getattr(self.cluster, "submit_" + kind.replace("-", "_"))(directory, **given)
         job.wait()
         return job.fetch(f"{directory}-fetched")
 

@@ -27,7 +27,9 @@ TINY: Dict[str, Any] = dict(
     seed=1, Ncells=32, L=3, K=4, sig=0.3, X_bale=1.2, X_bali=1.2, dt=0.5, refrac=0.5, stim_on=10, stim_off=20, u0_skip_time=10,
     train_duration=100)
 FIT: Dict[str, Any] = dict(nloops=2, seed=1, no_couplings=True)
-NETWORKS = (entrain.Experiment, entrain.FittedNetwork, entrain.EmbeddedNetwork, entrain.CrossValidation, entrain.Scan, entrain.Screen)
+NETWORKS = (
+    entrain.Experiment, entrain.FittedNetwork, entrain.EmbeddedNetwork, entrain.TaskNetwork, entrain.CrossValidation, entrain.Scan,
+    entrain.Screen)
 # A cluster gives a directory to one run at a time, and a scan is complete when it is returned.
 WITHOUT_LOCAL_FILES = {"connect", "by_id", "by_index", "Scan.plot", "Scan.to_pandas", "Screen.plot", "Screen.to_pandas"}
 
@@ -52,6 +54,11 @@ def embedded(trials: int = 10) -> entrain.EmbeddedNetwork:
     """The ramps are so steep that a small network explains half of them."""
     rates = 20 * (1 + 0.9 * np.linspace(-1, 1, 20)[None, :, None] * np.resize([1, -1], 20))
     return entrain.embed("embedded", rates, **small(nloops=30, trials=trials, set={**SMALL["set"], "LX": 32}))
+
+
+def task(threads: int = 1) -> entrain.TaskNetwork:
+    inputs = np.random.default_rng(1).normal(size=(4, 10, 1))
+    return entrain.train_task("task", inputs, inputs, neurons=64, batches=5, seed=1, threads=threads)
 
 
 def convert(target: str, end_s: float = 0.5, replace: bool = False) -> entrain.Recording:
@@ -88,6 +95,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "fit": lambda side: entrain.fit("new", "session.h5", threads=1 + side, **FIT).comparison,
     "cross_validate": lambda side: entrain.cross_validate("study", "session.h5", seeds=1 + side, **FIT).scores,
     "embed": lambda side: embedded(10 + 2 * side),
+    "train_task": lambda side: task(1 + side),
     "import_run": imported,
     "compare": lambda side: (entrain.compare("embedded", bin=40 + 60 * side), entrain.compare("fitted", "session.h5", bin=10 + side)),
     "perturb": lambda side: entrain.perturb("fitted", 2 + side, silence=[0]),
@@ -121,6 +129,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
     "FittedNetwork.predict_trials": lambda side: with_signals().simulate(2, seed=1) if side else with_signals().predict_trials(),
     "FittedNetwork.plot": beside(lambda: fitted().plot()),
     "EmbeddedNetwork.plot": beside(lambda: embedded().plot()),
+    "TaskNetwork.plot": beside(lambda: task().plot()),
     "CrossValidation.perturb": lambda side: study().perturb(2 + side, silence=[0]),
     "CrossValidation.scan": lambda side: study().scan(2 + side, silence=[[0], [1 + side]]),
     "CrossValidation.compare": lambda side: study().compare(("study", "copy-of-study")[side]),

@@ -26,15 +26,19 @@ final class AnalyseDocument {
     NetworkAnalysis analysis = network.analysis();
     NetworkAnalysis.Neurons neurons = analysis.neurons().recorded();
     double[] inputs = Arrays.stream(neurons.inputs()).filter(count -> count > 0).asDoubleStream().toArray();
-    Document document = Document.of(
-        "The data have fixed %s directions of the weights of a neuron, which has %s plastic inputs."
-            .formatted(median("%.1f", neurons.fixedDirections()), median("%.0f", inputs)),
-        Words.network(analysis.loop()) + "; medians over neurons");
+    Document document = network.copied()
+        ? Document.of("A neuron has " + median("%.0f", inputs) + " inputs, whose weights are those of a teacher.", "medians over neurons")
+        : Document.of(
+            "The data have fixed %s directions of the weights of a neuron, which has %s plastic inputs."
+                .formatted(median("%.1f", neurons.fixedDirections()), median("%.0f", inputs)),
+            Words.network(analysis.loop()) + "; medians over neurons");
     document.finding("Dimensions", median("%.0f", neurons.inputDimensions()), Tone.PLAIN, "of the activity of these inputs");
     document.finding("Excitation", median("%.2f", neurons.excitation()), Tone.PLAIN, "mean synaptic current");
     document.finding("Inhibition", median("%.2f", neurons.inhibition()), Tone.PLAIN, "mean synaptic current");
-    addSimilarity("From excitatory neurons", analysis.fromExcitatory(), document);
-    addSimilarity("From inhibitory neurons", analysis.fromInhibitory(), document);
+    if (!network.copied()) { // such weights have not followed targets
+      addSimilarity("From excitatory neurons", analysis.fromExcitatory(), document);
+      addSimilarity("From inhibitory neurons", analysis.fromInhibitory(), document);
+    }
     document.finding("Largest eigenvalue", two(analysis.largestEigenvalue()) + " ms", Tone.PLAIN, "of all weights");
     if (analysis.neurons().hidden() > 0) {
       document.note("The medians and correlations leave out the " + analysis.neurons().hidden() + " hidden neurons.");

@@ -32,8 +32,9 @@ public final class AnalyseJob {
    *
    * @param recorded what is known of the trials that it has learned
    * @param warnings those about this network
+   * @param copied whether its weights are those of a teacher
    */
-  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, List<Warning> warnings)
+  public record Network(Path directory, NetworkAnalysis analysis, Optional<RecordedTrials> recorded, List<Warning> warnings, boolean copied)
       implements JobEvent {
 
     public Document document() {
@@ -72,7 +73,7 @@ public final class AnalyseJob {
       List<Warning> warnings =
           Stream.concat(Identifiability.warning(stored, analysis.loop()).stream(), InferredSigns.warning(stored).stream()).toList();
       warnings.forEach(reporter::warn);
-      networks.add(new Network(path, analysis, recorded, warnings));
+      networks.add(new Network(path, analysis, recorded, warnings, stored.config().dynamics().learning().rule().hasCopiedWeights()));
       reporter.holdResultsIn(request.directories.toArray(Path[]::new)); // the listener writes the tables
       reporter.report(networks.getLast());
     }
