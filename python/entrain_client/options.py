@@ -184,6 +184,9 @@ class PerturbOptions(TypedDict, total=False):
     perturbations: FileOrData
     seed: Optional[int]
     signals: Union[Texts, Mapping[str, Any]]
+    inputs: FileOrData
+    wanted: FileOrData
+    choice_window: Union[str, Tuple[Time, Time], None]
     spikes: Optional[str]
     spikes_format: Optional[str]
     record: Neurons
@@ -209,6 +212,9 @@ class TestOptions(TypedDict, total=False):
     restore: Union[int, str, None]
     seed: Optional[int]
     signals: Union[Texts, Mapping[str, Any]]
+    inputs: FileOrData
+    wanted: FileOrData
+    choice_window: Union[str, Tuple[Time, Time], None]
     spikes: Optional[str]
     spikes_format: Optional[str]
     mean_rates: Optional[bool]
@@ -333,6 +339,9 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "controls": ("controls", "integer"),
         "perturbations": ("perturbations", "file"),
         "seed": ("seed", "integer"),
+        "inputs": ("inputs", "file"),
+        "wanted": ("wanted", "file"),
+        "choice_window": ("choice_window", "string"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
         "record": ("record", "string"),
@@ -352,6 +361,9 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "neurons": ("neurons", "string"),
         "restore": ("restore", "string"),
         "seed": ("seed", "integer"),
+        "inputs": ("inputs", "file"),
+        "wanted": ("wanted", "file"),
+        "choice_window": ("choice_window", "string"),
         "spikes": ("spikes", "string"),
         "spikes_format": ("spikes_format", "string"),
         "mean_rates": ("mean_rates", "boolean"),

@@ -33,10 +33,12 @@ import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LocalExperiment;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.Experiment;
+import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.initialisation.InitReport;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
+import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -277,7 +279,8 @@ public final class Entrain {
    * @return the trials of the first task; those of others by {@link TestTrials#task}
    */
   public TestTrials test(TestOptions options) {
-    return new TestTrials(TestJob.run(options.request(directory()), context()).results(), 0);
+    TestJob.Result result = TestJob.run(options.request(directory()), context());
+    return new TestTrials(result.results(), result.outputs(), 0);
   }
 
   /**
@@ -337,7 +340,7 @@ public final class Entrain {
   public TestTrials lastTest() {
     StoredResults.in(directory()).test().ifPresent(test -> test.check(progress::notice));
     TestResults results = TestResultsFile.read(directory().resolve(TestResultsFile.NAME));
-    return new TestTrials(results, 0);
+    return new TestTrials(results, OutputsFile.readOfTest(ExperimentDirectory.open(directory()).files()), 0);
   }
 
   /** Draws the last test for all tested neurons, and the learning curve, as PDF files. A test of replaced weights is left out. */

@@ -76,7 +76,7 @@ public final class Perturbation {
     return this;
   }
 
-  /** Number of pairs of trials of each task. */
+  /** Number of pairs of trials of each task. A network that has learned a task has by default one for each of its inputs. */
   public Perturbation trials(int number) {
     request.trials = number;
     return this;
@@ -85,6 +85,24 @@ public final class Perturbation {
   /** Also perturbs this number of random sets of other neurons, of the same size and mean rate. */
   public Perturbation controls(int number) {
     request.controls = number;
+    return this;
+  }
+
+  /**
+   * For a network that has learned a task: the trials take these inputs in turn, in place of the held-out ones.
+   *
+   * @param file an array by trial, time and channel
+   * @param wanted such an array with the wanted outputs, and NaN where nothing is asked; null: they are not known
+   */
+  public Perturbation inputs(Path file, @Nullable Path wanted) {
+    request.task.inputs = file;
+    request.task.wanted = wanted;
+    return this;
+  }
+
+  /** The trials of a task choose by their mean outputs between these times, such as {@code 1.2s}, and not while these are asked. */
+  public Perturbation choiceWindow(String begin, String end) {
+    request.task.choiceWindow = begin + ":" + end;
     return this;
   }
 

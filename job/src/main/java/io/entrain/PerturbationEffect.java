@@ -62,6 +62,11 @@ public final class PerturbationEffect {
     return warnings;
   }
 
+  /** The change of the outputs and choices; empty if the network has no readout. */
+  public Optional<OutputEffect> outputs() {
+    return results.readout().map(OutputEffect::new);
+  }
+
   /** The name of the files with the results. */
   public String name() {
     return results.choice().fileName();

@@ -4,8 +4,10 @@ import io.entrain.config.ConfigException;
 import io.entrain.training.metrics.PeristimulusHistogram;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.readout.ReadoutTrials;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The test trials of a task. Trials, tasks and neurons count from 0. Methods that take a neuron accept those that were recorded ({@link
@@ -13,9 +15,11 @@ import java.util.Locale;
  */
 public final class TestTrials {
   private final TestResults results;
+  private final Optional<ReadoutTrials> outputs;
   private final int task;
 
-  TestTrials(TestResults results, int task) {
+  TestTrials(TestResults results, Optional<ReadoutTrials> outputs, int task) {
+    this.outputs = outputs;
     this.results = results;
     this.task = task;
   }
@@ -30,12 +34,17 @@ public final class TestTrials {
     if (index < 0 || index >= tasks()) {
       throw new ConfigException("condition " + index + ": must be 0 to " + (tasks() - 1));
     }
-    return new TestTrials(results, index);
+    return new TestTrials(results, outputs, index);
   }
 
   /** Number of trials. */
   public int trials() {
     return results.trials();
+  }
+
+  /** The outputs and choices in the trials of all tasks; empty if the network has no readout. */
+  public Optional<Outputs> outputs() {
+    return outputs.map(Outputs::new);
   }
 
   /** The recorded neurons. */
@@ -121,6 +130,9 @@ public final class TestTrials {
   /** Such as {@code 100 trials, 7.21 Hz, correlation with the target 0.962}. JShell cuts longer texts. */
   @Override
   public String toString() {
+    if (outputs.filter(all -> all.readout().isOfTask()).isPresent()) {
+      return String.format(Locale.ROOT, "%d trials of a task, %.2f Hz", trials(), meanRateHz());
+    }
     double mean = TestCorrelations.Summary.of(results.correlations().get(task).meanOfTrials()).mean();
     return String.format(Locale.ROOT, "%d trials, %.2f Hz, correlation with the target %.3f", trials(), meanRateHz(), mean);
   }

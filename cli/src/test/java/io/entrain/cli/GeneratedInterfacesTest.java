@@ -105,7 +105,9 @@ class GeneratedInterfacesTest {
     return switch (option.name()) {
       case "restore" -> "Union[int, str, None]";
       case "excitatory", "train_only", "hold_out_neurons", "record" -> "Neurons";
-      case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map" -> "FileOrData";
+      case "drive_pattern", "perturbations", "feedforward_rates", "stimulus", "neuron_map", "wanted" -> "FileOrData";
+      case "inputs" -> option.kind().equals("file") ? "FileOrData" : typeOfKind(option);
+      case "choice_window" -> "Union[str, Tuple[Time, Time], None]";
       case "signals" -> "Union[Texts, Mapping[str, Any]]";
       case "signal_kind" -> "Union[Texts, Mapping[str, str]]";
       case "sigma" -> "Union[float, FileOrData]";

@@ -8,6 +8,7 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.perturbation.Effect;
 import io.entrain.perturbation.Effect.PeriodEffect;
 import io.entrain.perturbation.Estimate;
+import io.entrain.perturbation.GroupEffect;
 import io.entrain.perturbation.InputChange;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationTimes;
@@ -21,6 +22,7 @@ import io.entrain.result.Document;
 import io.entrain.result.Table;
 import io.entrain.result.Words;
 import io.entrain.result.figure.PerturbationFigures;
+import io.entrain.result.figure.ReadoutFigures;
 import io.entrain.result.figure.ScanFigure;
 import io.entrain.result.table.PerturbationTables;
 import io.entrain.training.metrics.TestResults;
@@ -35,6 +37,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,7 +49,9 @@ final class PerturbDocument {
   private static final String COLUMNS =
       "Neurons that are silenced or driven are not counted. BEYOND 3 S.E. is the share of neurons whose own rate changes clearly, SHAM "
           + "the share that seems to by chance. CONTROLS is that share if random sets are perturbed instead (`controls`). A small "
-          + "change of many neurons shows only in CHANGE OF RATE. TARGETS are the currents that the network has learned; the "
+          + "change of many neurons shows only in CHANGE OF RATE.";
+  private static final String TARGETS =
+      " TARGETS are the currents that the network has learned; the "
           + "correlation with them is that of single trials, and is low in a period in which they hardly change.";
 
   private PerturbDocument() {}
@@ -54,8 +59,50 @@ final class PerturbDocument {
   /** The result of one perturbation. */
   static Document of(PerturbJob.Effect effect) {
     PerturbationResults results = effect.results();
+    Document document = results.isOfTask() ? ofTask(effect) : ofRates(effect);
+    if (!results.groups().getFirst().zeroByConstruction()) {
+      IntStream.range(0, results.tasks().size()).forEach(task -> addCondition(effect, task, document));
+      document.detail("").say(COLUMNS + (results.isOfTask() ? "" : TARGETS));
+    }
+    PerturbationFigures figures = new PerturbationFigures(results, effect.recorded());
+    document.figures().addAll(figures.stored());
+    ReadoutFigures.of(results, effect.recorded()).ifPresent(figure -> {
+      document.figures().add(results.isOfTask() ? 0 : document.figures().size(), figure);
+      document.attachments().add(ReadoutFigures.table(results.choice().fileName(), List.of(results), effect.recorded()));
+    });
+    document.attachments().add(Attachment.figure(() -> figures.conditions(effect.doubt().isPresent())));
+    document.attachments().addAll(PerturbationTables.of(results, effect.recorded()));
+    return document;
+  }
+
+  /** The result of a task is the change of its outputs. There is no brain of which a recording could determine anything. */
+  private static Document ofTask(PerturbJob.Effect effect) {
+    PerturbationResults results = effect.results();
+    ReadoutRows rows = ReadoutRows.of(effect).orElseThrow();
+    String subject = "%s, %s s: %s; %s".formatted(effect.title(), effect.period(), changed(results), pairs(results));
+    Document document = Document.of(rows.answer(), subject, ReadoutRows.header(rows.deletes(), "MEASURE"));
+    rows.addTo(document);
+    Warning.notes(Stream.concat(effect.caveats().stream(), effect.warnings().stream()).toList()).forEach(document::note);
+    Table rates = document.detail("Rates while it lasts", "GROUP", "RATE (Hz)", ReadoutRows.CHANGE + " (Hz)");
+    for (GroupEffect group : results.judgedGroups()) {
+      rates.add(
+          SafeText.printableWords(group.title()) + " (" + group.neurons().length + ")", Words.format("%.2f", group.rateHz()),
+          group.zeroByConstruction() ? EffectRows.BY_CONSTRUCTION : EffectRows.hz(group.changeHz()));
+    }
+    perturbedNeurons(effect).ifPresent(rates::say);
+    return document;
+  }
+
+  private static String pairs(PerturbationResults ofTask) {
+    return ofTask.trials() + " pairs of trials with " + ReadoutRows.inputs(ofTask.readout().orElseThrow().alone().plan());
+  }
+
+  private static Document ofRates(PerturbJob.Effect effect) {
+    PerturbationResults results = effect.results();
     List<EffectVerdict> verdicts = EffectRows.largestFirst(effect.verdicts(), EffectVerdict::changeHz);
-    Document document = Document.of(answer(verdicts), subject(effect), EffectRows.header("GROUP"));
+    Optional<ReadoutRows> decoder = ReadoutRows.of(effect);
+    String answer = answer(verdicts) + decoder.map(each -> " " + each.answer()).orElse("");
+    Document document = Document.of(answer, subject(effect), EffectRows.header("GROUP"));
     EffectRows rows = new EffectRows(document);
     verdicts.forEach(each -> EffectRows.add(document.findings(), group(each), each, word(each) + " " + rows.footnote(each)));
     recovery(effect).ifPresent(text -> document.note("Recovery in the network: " + text));
@@ -74,21 +121,40 @@ final class PerturbDocument {
         "Changes are in Hz. That in the network has the 95 %% interval of the sampling noise of %d pairs of trials of each condition."
             .formatted(results.trials()));
     perturbedNeurons(effect).ifPresent(about::say);
+    decoder.ifPresent(each -> each.addDecoderTo(document));
     addSessions(effect, document);
-    if (!results.groups().getFirst().zeroByConstruction()) {
-      IntStream.range(0, results.tasks().size()).forEach(task -> addCondition(effect, task, document));
-      document.detail("").say(COLUMNS);
-    }
-
-    PerturbationFigures figures = new PerturbationFigures(results, effect.recorded());
-    document.figures().addAll(figures.stored());
-    document.attachments().add(Attachment.figure(() -> figures.conditions(effect.doubt().isPresent())));
-    document.attachments().addAll(PerturbationTables.of(results, effect.recorded()));
     return document;
   }
 
   /** An overview of several perturbations. The details and figures of each are in a separate result. */
   static Document ofScan(String name, List<PerturbJob.Effect> effects, List<Warning> warnings) {
+    List<PerturbationResults> results = effects.stream().map(PerturbJob.Effect::results).toList();
+    Document document = results.getFirst().isOfTask() ? scanOfTask(effects, warnings) : scanOfRates(effects, warnings);
+    boolean doubted = effects.stream().anyMatch(effect -> effect.doubt().isPresent());
+    document.figures().add(ScanFigure.of(name, results, effects.getFirst().recorded(), doubted));
+    if (results.getFirst().readout().isPresent()) {
+      document.attachments().add(ReadoutFigures.table(name, results, effects.getFirst().recorded()));
+    }
+    return document;
+  }
+
+  private static Document scanOfTask(List<PerturbJob.Effect> effects, List<Warning> warnings) {
+    boolean deletes = effects.stream().anyMatch(effect -> ReadoutRows.of(effect).orElseThrow().deletes());
+    PerturbationResults first = effects.getFirst().results();
+    Document document = Document.of(
+        "These are the effects of " + Words.counted(effects.size(), "perturbation") + " on the outputs.", "each in " + pairs(first),
+        ReadoutRows.header(deletes, "PERTURBATION", "TIME (s)", "MEASURE"));
+    effects.forEach(
+        effect -> document.findings().add(ReadoutRows.of(effect).orElseThrow().headline(deletes, effect.title(), effect.period())));
+    ReadoutRows.whyNoChoices(first.readout().orElseThrow().alone().plan()).ifPresent(document::note);
+    if (deletes) {
+      document.note(ReadoutRows.DELETION);
+    }
+    Warning.notes(warnings).forEach(document::note);
+    return document;
+  }
+
+  private static Document scanOfRates(List<PerturbJob.Effect> effects, List<Warning> warnings) {
     List<EffectVerdict> verdicts = effects.stream().flatMap(effect -> effect.verdicts().stream()).toList();
     Document document = Document.of(
         "Of the effects of " + Words.counted(effects.size(), "perturbation") + ", " + EffectRows.determined(verdicts) + ".", "",
@@ -106,11 +172,10 @@ final class PerturbDocument {
     for (PerturbJob.Effect effect : effects) {
       String title = PerturbationTimes.title(effect.title(), effect.period());
       recovery(effect).ifPresent(text -> document.note("Recovery after " + title + ": " + text));
+      ReadoutRows.of(effect).ifPresent(decoder -> document.note("With " + title + ": " + decoder.answer()));
     }
+    effects.getFirst().results().readout().ifPresent(decoder -> decoder.alone().readout().notes().forEach(document::note));
     rows.addWarnings(warnings);
-    List<PerturbationResults> results = effects.stream().map(PerturbJob.Effect::results).toList();
-    boolean doubted = effects.stream().anyMatch(effect -> effect.doubt().isPresent());
-    document.figures().add(ScanFigure.of(name, results, effects.getFirst().recorded(), doubted));
     return document;
   }
 
@@ -191,7 +256,7 @@ final class PerturbDocument {
     List<Integer> perturbed = Arrays.stream(neurons).boxed().toList();
     StringBuilder text = new StringBuilder("perturbed neurons, counted from 1: ");
     text.append(SafeText.list(perturbed, MAX_NAMES, neuron -> String.valueOf(neuron + 1)));
-    if ((effect.recorded().isEmpty() && !FitMethod.of(config).hasHiddenPopulation())
+    if ((effect.recorded().isEmpty() && !results.isOfTask() && !FitMethod.of(config).hasHiddenPopulation())
         || config.dynamics().learning().bounds().sign() == WeightSign.DALE) {
       long excitatory = Arrays.stream(neurons).filter(config.population()::isExcitatory).count();
       text.append(" (").append(excitatory).append(" excitatory, ").append(neurons.length - excitatory).append(" inhibitory)");
@@ -222,18 +287,25 @@ final class PerturbDocument {
     Effect perturbed = effects.perturbation();
     String name =
         effect.recorded().map(RecordedTrials::conditions).filter(names -> task < names.size()).map(names -> names.get(task)).orElse("");
+    boolean isTask = effect.results().isOfTask();
+    UnaryOperator<String[]> shown = cells -> Arrays.copyOf(cells, cells.length - (isTask ? 1 : 0)); // a task has no targets
     Table table = document.detail(
-        "Condition " + (task + 1) + (name.isEmpty() ? "" : ": " + name),
-        "PERIOD", "CHANGE OF RATE (" + perturbed.neurons() + " NEURONS)", "BEYOND 3 S.E.", "SHAM", "CONTROLS", "CORRELATION WITH TARGETS");
+        isTask ? "Single neurons" : "Condition " + (task + 1) + (name.isEmpty() ? "" : ": " + name),
+        shown.apply(
+            new String[] {
+              "PERIOD", "CHANGE OF RATE (" + perturbed.neurons() + " NEURONS)", "BEYOND 3 S.E.", "SHAM", "CONTROLS",
+              "CORRELATION WITH TARGETS"}));
     List<String> positions = new ArrayList<>();
     for (Period period : Period.values()) {
       PeriodEffect part = perturbed.in(period);
       String when = period.name().toLowerCase(Locale.ROOT);
       if (!Double.isNaN(part.changeHz().mean())) {
         table.add(
-            when, hz(part.changeHz()), Words.percent(part.beyond()), Words.percent(effects.sham().in(period).beyond()),
-            beyondInControls(effects.controls(), period),
-            Words.format("%.3f -> %.3f", part.correlationAlone().mean(), part.correlationChanged().mean()));
+            shown.apply(
+                new String[] {
+                  when, hz(part.changeHz()), Words.percent(part.beyond()), Words.percent(effects.sham().in(period).beyond()),
+                  beyondInControls(effects.controls(), period),
+                  Words.format("%.3f -> %.3f", part.correlationAlone().mean(), part.correlationChanged().mean())}));
       }
       Estimate position = perturbed.position().in(period);
       if (!Double.isNaN(position.mean())) {

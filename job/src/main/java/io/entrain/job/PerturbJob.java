@@ -16,6 +16,7 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
+import io.entrain.perturbation.SparedReadouts;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.request.PerturbRequest;
 import io.entrain.result.Document;
@@ -144,7 +145,9 @@ public final class PerturbJob {
 
   static OutputCheck outputCheck(PerturbRequest request, Reporter reporter) {
     return TestJob.checkOfFolder(request.directory, folderOf(request), reporter)
-        .reading(Stream.of(request.perturbations, request.recording, request.drivePattern).filter(Objects::nonNull).toList());
+        .reading(
+            Stream.of(request.perturbations, request.recording, request.drivePattern, request.task.inputs, request.task.wanted)
+                .filter(Objects::nonNull).toList());
   }
 
   /** What a call holds to read the perturbation, the scan or the screen with this main file. */
@@ -167,32 +170,41 @@ public final class PerturbJob {
     return Objects.requireNonNullElse(request.saveIn, request.directory);
   }
 
+  /** The number of pairs of each condition. A single input is given twice, for the standard errors. */
+  static int trials(PerturbRequest request, RequestedTrials inputs) {
+    int trials = inputs.trials(request.trials, PerturbRequest.DEFAULT_TRIALS);
+    return request.trials == null ? Math.max(2, trials) : trials;
+  }
+
   /** The hardware for this number of trials of each condition. */
   static Backend backend(ExperimentDirectory directory, long trials, Reporter reporter) {
     return HardwareChoice.backend(reporter.context(), directory, Math.clamp(trials, 0, Integer.MAX_VALUE));
   }
 
-  static PerturbationOptions options(PerturbRequest request, ExperimentDirectory directory, Reporter reporter) {
+  static PerturbationOptions options(PerturbRequest request, int trials, ExperimentDirectory directory, Reporter reporter) {
     return new PerturbationOptions(
-        request.trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
+        trials, request.controls, Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null),
         reporter.context().parallelism(), request.spikes == null ? null : SpikeFormat.parse(request.spikesFormat), request.seed,
         request.saveIn, TestJob.sampled(request.intracellular));
   }
 
   private static Result run(PerturbRequest request, @Nullable RecordingFile recording, Plan plan, Reporter reporter) {
     Path path = request.directory;
-    ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
+    RequestedTrials inputs = RequestedTrials.of(ExperimentDirectory.open(path), request.signals, request.task);
+    ExperimentDirectory directory = inputs.directory();
+    int trials = trials(request, inputs);
     ExperimentConfig config = directory.loaded().experiment();
-    Backend backend = backend(directory, request.trials * (2 + plan.choices.size() * (1L + request.controls)), reporter);
+    Backend backend = backend(directory, trials * (2 + plan.choices.size() * (1L + request.controls)), reporter);
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
-    PerturbationOptions options = options(request, directory, reporter);
+    PerturbationOptions usual = options(request, trials, directory, reporter);
+    PerturbationOptions options = inputs.readout().map(readout -> usual.with(readout, SparedReadouts.NONE)).orElse(usual);
     EffectFiles files = new EffectFiles(request, folderOf(request));
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     StoredNetwork network = StoredNetwork.in(directory);
     return HardwareChoice.run(backend, hardware -> {
       List<Effect> effects = new ArrayList<>();
       List<Document> documents = new ArrayList<>();
-      PerturbationRunner runner = new PerturbationRunner(reporter.context().experiment(directory, hardware), options, reporter);
+      PerturbationRunner runner = new PerturbationRunner(inputs.on(hardware, reporter.context()), options, reporter);
       EffectReview review = new EffectReview(network, runner.network(), recording, reporter);
       runner.run(plan.choices, (tested, writeTrials) -> {
         RecordedEffects judged = review.judge(tested);

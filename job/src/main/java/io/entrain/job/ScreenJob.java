@@ -24,6 +24,7 @@ import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Silences or drives each of some neurons by itself, and saves the matrix of their effects on all units. */
@@ -56,16 +57,21 @@ public final class ScreenJob {
     PerturbationChoice choice = ScreenFile.named(folder, requested);
     PerturbJob.outputCheck(request, reporter).require(BatchFolder.SCREENS.in(folder), BatchFolder.SCREENS.files(choice.fileName()));
 
-    ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(path), request.signals);
+    RequestedTrials inputs = RequestedTrials.of(ExperimentDirectory.open(path), request.signals, request.task);
+    ExperimentDirectory directory = inputs.directory();
+    // A trial for each held-out input and each neuron would take too long.
+    int trials = request.task.inputs == null
+        ? Objects.requireNonNullElse(request.trials, PerturbRequest.DEFAULT_TRIALS)
+        : PerturbJob.trials(request, inputs);
     StoredNetwork network = StoredNetwork.in(directory);
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(network.config()).allNeurons());
     int screened =
         new ChoosableNeurons(neurons, network.config().population()).matching(choice.change().option(), choice.change().condition())
             .cardinality();
-    Backend backend = PerturbJob.backend(directory, request.trials * (1L + screened), reporter);
-    PerturbationOptions options = PerturbJob.options(request, directory, reporter);
+    Backend backend = PerturbJob.backend(directory, trials * (1L + screened), reporter);
+    PerturbationOptions options = PerturbJob.options(request, trials, directory, reporter);
     ScreenResults screen = HardwareChoice.run(
-        backend, hardware -> ScreenRunner.run(reporter.context().experiment(directory, hardware), choice, options, reporter),
+        backend, hardware -> ScreenRunner.run(inputs.on(hardware, reporter.context()), choice, options, reporter),
         reporter.context());
 
     if (InferredSigns.areUsedBy(choice.change().condition(), neurons)) {
@@ -75,6 +81,7 @@ public final class ScreenJob {
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     ScreenDocument words = new ScreenDocument(screen, neurons, recorded);
     Document document = words.document(Identifiability.learnedRecording(path), reporter.warnings());
+    inputs.readout().ifPresent(_ -> document.note("A screen measures only rates. For the effects on the outputs, scan the neurons."));
     double[] periodS = {PerturbationTimes.seconds(screen.fromMs(), recorded), PerturbationTimes.seconds(screen.toMs(), recorded)};
     List<Warning> lasting = reporter.warnings().stream().filter(warning -> warning.kind() != Warning.Kind.RUN).toList();
     Path file = ScreenFile.write(

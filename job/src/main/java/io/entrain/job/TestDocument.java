@@ -1,6 +1,7 @@
 package io.entrain.job;
 
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.files.SafeText;
 import io.entrain.result.Document;
 import io.entrain.result.Table;
 import io.entrain.result.Table.Tone;
@@ -11,7 +12,11 @@ import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestCorrelations.Summary;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.readout.Readout;
+import io.entrain.training.readout.ReadoutScore;
+import io.entrain.training.readout.ReadoutTrials;
 import java.util.List;
+import java.util.Optional;
 
 /** The result of {@code test}. Its findings are means over the conditions. */
 final class TestDocument {
@@ -23,9 +28,12 @@ final class TestDocument {
     List<TestCorrelations> tasks = results.correlations();
     int loop = results.checkpointLoop();
     double meanHz = Vectors.mean(results.tasks(), TestResults.Task::meanRateHz);
-    if (result.signals() != TestJob.Signals.NONE) {
+    if (result.outputs().filter(outputs -> outputs.readout().isOfTask()).isPresent()) {
+      return ofTask(result.outputs().get(), meanHz, result.warnings());
+    } else if (result.signals() != TestJob.Signals.NONE) {
       String signals = result.signals() == TestJob.Signals.NEW ? "these signals" : "the signals of the training trials";
       Document simulated = Document.of(Words.format("With %s, the neurons fire at %.1f Hz on average.", signals, meanHz), "");
+      addDecoder(result, simulated);
       Warning.notes(result.warnings()).forEach(simulated::note);
       return simulated;
     }
@@ -43,11 +51,55 @@ final class TestDocument {
           "of the targets, in " + Words.counted(results.trials(), "trial") + " with frozen weights");
     }
     document.finding("Firing rate", Words.number("%.1f Hz", meanHz), Tone.PLAIN, "mean over neurons");
+    addDecoder(result, document);
     Warning.notes(result.warnings()).forEach(document::note);
     for (int task = 0; task < tasks.size(); task++) {
       addCondition(results, task, document);
     }
     return document;
+  }
+
+  private static Document ofTask(ReadoutTrials outputs, double meanHz, List<Warning> warnings) {
+    String trials = "In " + Words.counted(outputs.trials().size(), "trial") + " with " + ReadoutRows.inputs(outputs.plan());
+    Optional<ReadoutScore.Accuracy> accuracy =
+        outputs.score().flatMap(score -> score.accuracies().stream().filter(each -> each.trials() > 0).findFirst());
+    Optional<String> r2 =
+        outputs.score().map(ReadoutScore::r2).filter(Double::isFinite).map(value -> Words.format("R\u00b2 = %.3f", value));
+    String answer = accuracy.map(each -> Words.percent(each.share(), each.error()) + " of the choices are right")
+        .or(() -> r2.map(text -> "the outputs follow the wanted ones with " + text))
+        .orElse(Words.format("the neurons fire at %.1f Hz on average", meanHz));
+    Document document = Document.of(trials + ", " + answer + ".", "");
+    r2.ifPresent(text -> document.finding("Outputs", text, Tone.PLAIN, "in single trials, where they are asked"));
+    if (outputs.readout().decisions() > 0 && !Double.isNaN(outputs.shares(0)[0])) {
+      double[] shares = outputs.shares(0);
+      for (int label = 0; label < shares.length; label++) {
+        document.finding(
+            "Choice " + SafeText.printableWords(outputs.readout().labels().get(label)), Words.percent(shares[label]), Tone.PLAIN,
+            "of the trials that choose");
+      }
+    }
+    document.finding("Firing rate", Words.number("%.1f Hz", meanHz), Tone.PLAIN, "mean over neurons");
+    ReadoutRows.whyNoChoices(outputs.plan()).ifPresent(document::note);
+    Warning.notes(warnings).forEach(document::note);
+    return document;
+  }
+
+  /** The scores of a decoder stand beside those in held-out recorded trials. */
+  private static void addDecoder(TestJob.Result result, Document document) {
+    result.outputs().ifPresent(outputs -> outputs.score().ifPresent(score -> {
+      Readout readout = outputs.readout();
+      boolean chooses = readout.decisions() > 0;
+      for (int row = 0; row < readout.heldOut().size(); row++) {
+        double heldOut = readout.heldOut().get(row).score();
+        document.finding(
+            "Decoded " + SafeText.printableWords(readout.name()),
+            chooses ? Words.wholePercent(score.accuracies().get(row).share()) + " right" : "R\u00b2 = " + Words.number("%.2f", score.r2()),
+            Tone.PLAIN,
+            (chooses ? Words.wholePercent(heldOut) : Words.number("%.2f", heldOut)) + " in held-out trials"
+                + (chooses ? "," + ReadoutRows.when(readout, row, result.results().overview().recorded()) : ""));
+      }
+      readout.notes().forEach(document::note);
+    }));
   }
 
   private static void addCondition(TestResults results, int task, Document document) {

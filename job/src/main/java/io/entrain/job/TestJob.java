@@ -8,6 +8,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.recordings.conversion.Choice;
 import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;
@@ -25,12 +26,17 @@ import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
+import io.entrain.training.readout.OutputRecorder;
+import io.entrain.training.readout.OutputsFile;
+import io.entrain.training.readout.ReadoutTrials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates trials without learning, and saves them in {@code test.h5}. */
@@ -40,8 +46,9 @@ public final class TestJob {
     NONE, LEARNED, NEW
   }
 
-  /** What was measured, and the files that have it. */
-  public record Result(TestResults results, List<Path> files, List<Warning> warnings, Signals signals) implements JobEvent {
+  /** What was measured, and the files that have it. {@code outputs}: empty if the network has no readout. */
+  public record Result(TestResults results, Optional<ReadoutTrials> outputs, List<Path> files, List<Warning> warnings, Signals signals)
+      implements JobEvent {
 
     public Document document() {
       return TestDocument.of(this);
@@ -53,25 +60,28 @@ public final class TestJob {
   public static Result run(TestRequest request, JobContext context) {
     request.check();
     Checkpoints.requireUsable(request.directory, RestorePoint.ofOption(request.restore));
-    ExperimentDirectory directory = NewSignals.in(ExperimentDirectory.open(request.directory), request.signals);
-    return run(request, TestOptions.Sampling.INDEPENDENT, directory, context);
+    return run(request, TestOptions.Sampling.INDEPENDENT, ExperimentDirectory.open(request.directory), context);
   }
 
   /** Runs as a step of a job that has opened the directory of the request. */
   public static Result run(TestRequest request, TestOptions.Sampling sampling, ExperimentDirectory directory, JobContext context) {
-    return context.run(reporter -> run(request, sampling, directory, reporter));
+    return context.run(reporter -> run(request, sampling, RequestedTrials.of(directory, request.signals, request.task), reporter));
   }
 
-  private static Result run(TestRequest request, TestOptions.Sampling sampling, ExperimentDirectory directory, Reporter reporter) {
-    Backend backend = HardwareChoice.backend(reporter.context(), directory, request.trials);
+  private static Result run(TestRequest request, TestOptions.Sampling sampling, RequestedTrials inputs, Reporter reporter) {
+    ExperimentDirectory directory = inputs.directory();
+    int trials = inputs.trials(request.trials, 1);
+    Optional<OutputRecorder> outputs = inputs.readout().map(OutputRecorder::new);
+    Backend backend = HardwareChoice.backend(reporter.context(), directory, trials);
     RestorePoint checkpoint = Checkpoints.chosen(directory, RestorePoint.ofOption(request.restore)).orElse(null);
     SpikeFormat format = SpikeFormat.parse(request.spikesFormat);
     TestOptions.SpikeOutput spikes = request.spikes == null ? null : new TestOptions.SpikeOutput(indices(request.spikes), format);
     TestOptions options = new TestOptions(
-        request.trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling,
-        sampled(request.intracellular), request.meanRates);
+        trials, indices(request.neurons), checkpoint, reporter.context().parallelism(), spikes, request.seed, sampling,
+        sampled(request.intracellular), request.meanRates, outputs.orElse(null));
     Path named = Objects.requireNonNullElse(request.saveIn, request.directory);
-    OutputCheck check = checkOfFolder(request.directory, named, reporter).reading(SignalSource.files(request.signals));
+    OutputCheck check = checkOfFolder(request.directory, named, reporter)
+        .reading(Stream.concat(SignalSource.files(request.signals).stream(), request.task.files().stream()).toList());
     check.require(named, ResultFiles.TEST, ResultFiles.TEST_FIGURES);
     List<String> names = new ArrayList<>(List.of(TestResultsFile.NAME));
     if (spikes != null) {
@@ -82,16 +92,21 @@ public final class TestJob {
       check.require(named, IntracellularRecorder.FILES);
       names.add(IntracellularRecorder.NAME);
     }
+    if (outputs.isPresent()) {
+      check.require(named, ResultFiles.OUTPUTS);
+      names.add(OutputsFile.NAME);
+    }
     Path folder = named.equals(request.directory) ? directory.path() : named;
     Directories.create(folder);
     reporter.advanced("reading the network", 0, 1);
     Runnable hold = () -> reporter.holdResultsIn(folder); // only now, so that tests side by side simulate at the same time
     TestResults results = HardwareChoice.run(
-        backend, hardware -> reporter.context().experiment(directory, hardware).test(options, folder, hold, reporter, reporter),
+        backend, hardware -> inputs.on(hardware, reporter.context()).test(options, folder, hold, reporter, reporter),
         reporter.context());
     Signals usual = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses() ? Signals.NONE : Signals.LEARNED;
     Signals signals = request.signals.isEmpty() ? usual : Signals.NEW;
-    return new Result(results, names.stream().map(folder::resolve).toList(), reporter.warnings(), signals);
+    return new Result(
+        results, outputs.map(OutputRecorder::trials), names.stream().map(folder::resolve).toList(), reporter.warnings(), signals);
   }
 
   /** The currents onto the hidden neurons, or onto the others. */

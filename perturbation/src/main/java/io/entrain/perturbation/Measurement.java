@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class Measurement {
   private final TimeBins bins;
   private final Supplier<Reference> reference;
   private final int cutSynapses;
+  private final @Nullable ReadoutMeasurement readout;
   private final ExperimentConfig config;
   private final RecordedUnits units;
   private final int trials;
@@ -35,8 +38,12 @@ final class Measurement {
   /**
    * @param reference is asked for when the first set is analysed, or before any trial if there are controls
    * @param cutSynapses the number of synapses that the perturbation cuts
+   * @param readout null if the network has none
    */
-  Measurement(PerturbedNetwork network, PlannedPerturbation perturbation, Supplier<Reference> reference, int cutSynapses) {
+  Measurement(
+      PerturbedNetwork network, PlannedPerturbation perturbation, Supplier<Reference> reference, int cutSynapses,
+      @Nullable ReadoutMeasurement readout) {
+    this.readout = readout;
     this.network = network;
     this.perturbation = perturbation;
     this.reference = reference;
@@ -76,7 +83,8 @@ final class Measurement {
     if (hasDraws(network, perturbation)) {
       IntStream.range(0, DRAWS).forEach(draw -> sets.add(draw(draw)));
     }
-    sets.add(new TrialSet(this::change, 0, trials, recorder, kept, changed -> results.accept(analyse(changed.getFirst()))));
+    TrialSet.Observer observer = readout == null ? TrialSet.Observer.NONE : readout::addChanged;
+    sets.add(new TrialSet(this::change, 0, trials, recorder, kept, observer, changed -> results.accept(analyse(changed.getFirst()))));
     return sets;
   }
 
@@ -89,7 +97,7 @@ final class Measurement {
     ControlSets sets = new ControlSets(perturbation.neurons(), reference.get().ratesHz(), config.population(), config.seed());
     Lazy<BitSet> set = new Lazy<>(() -> sets.draw(number));
     Supplier<TrialSet.Change> change = () -> TrialSet.Change.of(perturbation.of(set.get(), sets.originals(number), config));
-    return new TrialSet(change, 0, trials, recorder, null, changed -> {
+    return new TrialSet(change, 0, trials, recorder, null, readout == null ? TrialSet.Observer.NONE : readout.control(number), changed -> {
       controls.add(NeuronSet.of(set.get(), reference.get().ratesHz(), units));
       controlEffects.add(Effect.ofTasks(reference.get().pairs(changed.getFirst()), PlannedPerturbation.others(set.get(), units)));
     });
@@ -102,7 +110,7 @@ final class Measurement {
     BitSet drawn = perturbation.randomNeurons(number, units.allNeurons(), config.seed());
     return new TrialSet(
         () -> TrialSet.Change.of(perturbation.of(drawn, Map.of(), config)), first, count, network.recorder(List.of(bins), false),
-        null, changed -> draws.add(new RecoveryMeter.Draw(first, changed.getFirst())));
+        null, TrialSet.Observer.NONE, changed -> draws.add(new RecoveryMeter.Draw(first, changed.getFirst())));
   }
 
   private PerturbationResults analyse(List<List<TrialResponse>> changed) {
@@ -118,11 +126,13 @@ final class Measurement {
     Recovery recovery = draws.isEmpty() || !meter.isDefined() ? meter.of(changed) : meter.ofDraws(draws);
     draws.clear();
     Map<String, int[]> sessions = units.select(network.attributes()).groups(SessionPart.COLUMN);
+    IntPredicate reached = perturbation.reached(network.paths());
     return new PerturbationResults(
         perturbation.choice(), NeuronSet.of(perturbation.neurons(), reference.get().ratesHz(), units), perturbation.cut(), cutSynapses,
         controls,
         trials, network.intact().weightsId(), config.digest(), bins, perturbation.fromMs(config.time()), perturbation.toMs(config.time()),
-        tasks, perturbation.groups(network.attributes(), units, pairs, sessions, network.paths()), sessions, recovery,
-        reference.get().timeJump(changed), perturbation.whyUntrained(network.experiment()), units.count());
+        tasks, perturbation.groups(network.attributes(), units, pairs, sessions, reached), sessions, recovery,
+        reference.get().timeJump(changed), perturbation.whyUntrained(network.experiment()), units.count(),
+        Optional.ofNullable(readout).map(measured -> measured.effect(reached)));
   }
 }

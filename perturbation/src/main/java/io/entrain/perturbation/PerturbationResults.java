@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * @param timeJump the trials that go on at another time; only networks with pulses are checked
  * @param whyUntrained sentences that say why training has not prepared the network for the changed inputs
  * @param recordedNeurons the number of neurons, the first ones, that are not hidden
+ * @param readout the change of the outputs and choices; empty if the network has no readout
  */
 public record PerturbationResults(
     PerturbationChoice choice,
@@ -51,7 +52,8 @@ public record PerturbationResults(
     Recovery recovery,
     Optional<TimeJump> timeJump,
     Optional<String> whyUntrained,
-    int recordedNeurons) {
+    int recordedNeurons,
+    Optional<ReadoutEffect> readout) {
   /** The loop of the checkpoint that was tested; 0 for the untrained network. */
   public int checkpointLoop() {
     return weights.loop();
@@ -60,6 +62,11 @@ public record PerturbationResults(
   /** The change with its period. {@code recorded}: the trials that the network has learned. */
   public String title(Optional<RecordedTrials> recorded) {
     return PerturbationTimes.title(choice.change().text(), PerturbationTimes.period(fromMs, toMs, recorded));
+  }
+
+  /** Whether the network has learned a task. It then has no targets, and no brain to which an effect could apply. */
+  public boolean isOfTask() {
+    return readout.filter(effect -> effect.alone().readout().isOfTask()).isPresent();
   }
 
   /** The number of neurons, with the hidden ones. */
@@ -82,7 +89,7 @@ public record PerturbationResults(
     return new PerturbationResults(
         choice, perturbed, cut, synapses, controls, trials, weights, parametersDigest, bins, fromMs, toMs, tasks, others, sessions,
         recovery, timeJump,
-        whyUntrained, recordedNeurons);
+        whyUntrained, recordedNeurons, readout);
   }
 
   /** The groups that are areas; none if the network has only one. */

@@ -63,6 +63,7 @@ import java.util.stream.Stream;
  * <tr><td>{@code recovery_draws} (draws), {@code time_jump} (2)</td><td>if there are any: the recovery for random sets of neurons, and the
  *     share and the lag of a {@link TimeJump}</td></tr>
  *   <tr><td>{@code drive_pattern} (rows, columns)</td><td>if there is one: the {@link DrivePattern}, as it was given</td></tr>
+ * <tr><td>{@code readout/}</td><td>if the network has one: the {@link ReadoutEffect}</td></tr>
  * </table>
  */
 public final class PerturbationResultsFile {
@@ -274,6 +275,7 @@ public final class PerturbationResultsFile {
     if (results.choice().change() instanceof PerturbationChoice.Change.Drive drive && drive.pattern() != null) {
       writer.array("drive_pattern", drive.pattern().factors().values()[0]);
     }
+    results.readout().ifPresent(effect -> effect.addTo(writer));
     results.timeJump().ifPresent(jump -> writer.doubles("time_jump", new double[] {jump.share(), jump.aheadMs()}));
     return results.weights().addTo(writer)
         .attribute("/", PERTURBATION, results.choice().toString())

@@ -7,16 +7,18 @@ import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.metrics.IntracellularRecorder;
+import io.entrain.training.readout.OutputRecorder;
+import io.entrain.training.readout.ReadoutPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +116,10 @@ public final class PerturbationRunner {
   private void runGroup(List<PlannedPerturbation> group, BiConsumer<PerturbationResults, Runnable> results) {
     List<Steps> periods = group.stream().map(Steps::of).distinct().toList();
     List<Reference> references = new ArrayList<>();
-    List<TrialSet> pending = new ArrayList<>(Reference.sets(network, periods.stream().map(this::binsOf).toList(), references::add));
+    Map<PlannedPerturbation, ReadoutMeasurement> readouts = new IdentityHashMap<>();
+    TrialSet.Observer ofAlone = planReadouts(group, readouts);
+    List<TrialSet> pending =
+        new ArrayList<>(Reference.sets(network, periods.stream().map(this::binsOf).toList(), ofAlone, references::add));
     List<PerturbationResults> measured = new ArrayList<>();
     Runnable completePending = () -> {
       network.simulate(network.intact(), pending);
@@ -127,31 +132,41 @@ public final class PerturbationRunner {
     }
     for (PlannedPerturbation perturbation : group) {
       Supplier<Reference> reference = () -> references.get(periods.indexOf(Steps.of(perturbation)));
+      int synapses = perturbation.cut().map(cutSynapses::get).orElse(0);
+      Measurement measurement = new Measurement(network, perturbation, reference, synapses, readouts.get(perturbation));
       if (perturbation.cut().isPresent() || options.spikes() != null || intracellular != null) {
         completePending.run();
-        runAlone(perturbation, reference, results);
+        runAlone(perturbation, measurement, results);
       } else {
-        pending.addAll(sets(perturbation, reference, null, measured::add));
+        pending.addAll(measurement.sets(null, measured::add));
       }
     }
     completePending.run();
   }
 
-  private void runAlone(
-      PlannedPerturbation perturbation, Supplier<Reference> reference, BiConsumer<PerturbationResults, Runnable> results) {
+  /** Adds the measurement of each perturbation if the network has a readout, and returns what takes their unperturbed trials. */
+  private TrialSet.Observer planReadouts(List<PlannedPerturbation> group, Map<PlannedPerturbation, ReadoutMeasurement> readouts) {
+    ReadoutPlan plan = options.readout();
+    if (plan == null) {
+      return TrialSet.Observer.NONE;
+    }
+    OutputRecorder alone = new OutputRecorder(plan, false);
+    group.forEach(perturbation -> readouts.put(perturbation, new ReadoutMeasurement(network, perturbation, plan, alone)));
+    List<ReadoutMeasurement> all = List.copyOf(readouts.values());
+    return (task, trial, spikes) -> {
+      alone.add(network.experiment(), task, trial, spikes);
+      all.forEach(measurement -> measurement.addAlone(task, trial, spikes));
+    };
+  }
+
+  private void runAlone(PlannedPerturbation perturbation, Measurement measurement, BiConsumer<PerturbationResults, Runnable> results) {
     TestedNetwork changed = perturbation.cut().map(network.intact()::without).orElse(network.intact());
     Path folder = PerturbationResultsFile.folder(Objects.requireNonNullElse(options.folder(), network.directory()), perturbation.choice());
     List<PerturbationResults> measured = new ArrayList<>();
     try (KeptTrials kept = new KeptTrials(network.experiment(), options, folder, intracellular)) {
-      network.simulate(changed, sets(perturbation, reference, kept, measured::add));
+      network.simulate(changed, measurement.sets(kept, measured::add));
       perturbation.cut().ifPresent(_ -> changed.release());
       results.accept(measured.getFirst(), () -> kept.write(changed, network.directory()));
     }
-  }
-
-  private List<TrialSet> sets(
-      PlannedPerturbation perturbation, Supplier<Reference> reference, @Nullable KeptTrials kept, Consumer<PerturbationResults> results) {
-    int synapses = perturbation.cut().map(cutSynapses::get).orElse(0);
-    return new Measurement(network, perturbation, reference, synapses).sets(kept, results);
   }
 }

@@ -135,10 +135,12 @@ final class PerturbedNetwork {
     network.run(batch, (index, simulated) -> {
       TrialBatch.Trial trial = trials.get(index);
       TrialSet set = sets.get(trial.setting());
+      int number = trial.number() / allTasks - set.firstTrial();
       KeptTrials kept = set.kept();
       if (kept != null) {
-        kept.add(trial.task(), trial.number() / allTasks - set.firstTrial(), simulated);
+        kept.add(trial.task(), number, simulated);
       }
+      set.observer().add(trial.task(), number, simulated.spikes());
       return set.recorder().responses(simulated);
     }, (response, index) -> {
       TrialSet set = sets.get(trials.get(index).setting());

@@ -281,14 +281,18 @@ record PlannedPerturbation(
     return others.length == 0 ? units.neurons() : others;
   }
 
+  /** Whether it can change the spikes of a neuron. The synapses are searched when the first neuron is asked for. */
+  IntPredicate reached(SynapticPaths paths) {
+    Lazy<BitSet> reachable = new Lazy<>(() -> cut.map(paths::reachedBy).orElseGet(() -> paths.reachedFrom(neurons)));
+    return neuron -> inputs.isPresent() || reachable.get().get(neuron);
+  }
+
   /**
    * Measures the groups of neurons whose rates are shown: first those on which the effect is measured, then the perturbed ones, then the
    * first ones by area if the network has several, and at last the perturbed hidden neurons.
    */
   List<GroupEffect> groups(
-      AttributeTable attributes, RecordedUnits units, List<TrialPairs> tasks, Map<String, int[]> sessions, SynapticPaths paths) {
-    Lazy<BitSet> reachable = new Lazy<>(() -> cut.map(paths::reachedBy).orElseGet(() -> paths.reachedFrom(neurons)));
-    IntPredicate reached = neuron -> inputs.isPresent() || reachable.get().get(neuron);
+      AttributeTable attributes, RecordedUnits units, List<TrialPairs> tasks, Map<String, int[]> sessions, IntPredicate reached) {
     int[] others = others(neurons, units);
     List<GroupEffect> groups = new ArrayList<>();
     groups.add(GroupEffect.of(others.length == units.count() ? "all" : "others", Kind.OTHERS, others, tasks, sessions, reached));

@@ -42,14 +42,15 @@ final class Reference {
   }
 
   /** The sets of the trials. {@code references}: receives them in each set of bins, once they are simulated. */
-  static List<TrialSet> sets(PerturbedNetwork network, List<TimeBins> binnings, Consumer<Reference> references) {
+  static List<TrialSet> sets(
+      PerturbedNetwork network, List<TimeBins> binnings, TrialSet.Observer ofPaired, Consumer<Reference> references) {
     int count = network.options().trials();
     ResponseRecorder recorder = network.recorder(binnings, true);
     List<List<List<TrialResponse>>> paired = new ArrayList<>();
     return List.of(
-        new TrialSet(() -> TrialSet.Change.NONE, 0, count, recorder, null, paired::addAll),
+        new TrialSet(() -> TrialSet.Change.NONE, 0, count, recorder, null, ofPaired, paired::addAll),
         new TrialSet(
-            () -> TrialSet.Change.NONE, count, count, recorder, null,
+            () -> TrialSet.Change.NONE, count, count, recorder, null, TrialSet.Observer.NONE,
             other -> IntStream.range(0, binnings.size())
                 .forEach(i -> references.accept(new Reference(network, binnings.get(i), paired.get(i), other.get(i))))));
   }

@@ -62,12 +62,15 @@ public final class ScreenRunner {
     List<List<TrialResponse>> alone = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
     List<TrialSet> sets = new ArrayList<>();
-    sets.add(new TrialSet(() -> TrialSet.Change.NONE, 0, trials, recorder, null, responses -> alone.addAll(responses.getFirst())));
+    sets.add(
+        new TrialSet(
+            () -> TrialSet.Change.NONE, 0, trials, recorder, null, TrialSet.Observer.NONE,
+            responses -> alone.addAll(responses.getFirst())));
     for (int neuron : neurons) {
       sets.add(
           new TrialSet(
               () -> TrialSet.Change.of(perturbation.of(only(neuron), Map.of(), network.config())), 0, trials, recorder, null,
-              changed -> rows.add(row(neuron, network.pairs(bins, alone, changed.getFirst())))));
+              TrialSet.Observer.NONE, changed -> rows.add(row(neuron, network.pairs(bins, alone, changed.getFirst())))));
     }
     network.simulate(network.intact(), sets);
     TimeConfig time = network.config().time();

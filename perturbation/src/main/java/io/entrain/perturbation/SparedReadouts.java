@@ -12,4 +12,9 @@ public interface SparedReadouts {
 
   /** A decoder with the times and channels of the stored one that gives these neurons no weight; empty if no unit is spared. */
   Optional<Readout> without(BitSet perturbed);
+
+  /** A clause that says why {@link #without} is empty. */
+  default String whyNone() {
+    return "no unit is spared";
+  }
 }

@@ -125,8 +125,9 @@ public final class PerturbRequest extends Submittable {
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Number of pairs of trials of each condition (default: ${DEFAULT-VALUE}).")
-  public int trials = DEFAULT_TRIALS;
+      description = "Number of pairs of trials of each condition (default: " + DEFAULT_TRIALS
+          + "; for a task, one for each of its inputs, unless --each takes the held-out ones).")
+  public @Nullable Integer trials;
 
   @Option(
       names = "--controls",
@@ -148,6 +149,10 @@ public final class PerturbRequest extends Submittable {
   @JsonIgnore
   @Option(names = "--signals", paramLabel = "NAME=FILE", description = SIGNALS_HELP)
   public List<String> signals = List.of();
+
+  @Mixin
+  @JsonUnwrapped
+  public TaskOptions task = new TaskOptions();
 
   @Section("Files")
   @Option(names = "--spikes", paramLabel = "all", description = "Keep the spikes of all neurons in the perturbed trials.")
@@ -179,6 +184,7 @@ public final class PerturbRequest extends Submittable {
 
   @Override
   void checkTogether() {
+    task.check(signals);
     requireFolder(signals, saveIn);
     int changes = change.given().size() + (perturbations == null ? 0 : 1);
     String options = RequestOption.of(Change.class).stream().map(option -> "`" + option.name() + "`").collect(Collectors.joining(", "));
@@ -209,6 +215,8 @@ public final class PerturbRequest extends Submittable {
           "`spikes`, `record`: cannot be combined with `each`, which keeps no trials; perturb a single neuron for them");
     } else if (recording != null) {
       throw new ConfigException("`recording`: cannot be combined with `each`, because a screen gives no ranges in the brain");
+    } else if (task.wanted != null || task.choiceWindow != null) {
+      throw new ConfigException("`wanted`, `choice_window`: cannot be combined with `each`, which measures only rates; use a scan");
     }
   }
 }

@@ -22,8 +22,8 @@ public final class TestRequest extends Submittable {
       names = {"-n", "--ntrials"},
       paramLabel = "N",
       converter = OptionConverters.Positive.class,
-      description = "Number of trials of each condition (default: ${DEFAULT-VALUE}).")
-  public int trials = 1;
+      description = "Number of trials of each condition (default: 1; for a task, one for each of its inputs).")
+  public @Nullable Integer trials;
 
   @Option(
       names = {"-i", "--neurons"},
@@ -50,6 +50,10 @@ public final class TestRequest extends Submittable {
   @JsonIgnore
   @Option(names = "--signals", paramLabel = "NAME=FILE", description = SIGNALS_HELP)
   public List<String> signals = List.of();
+
+  @Mixin
+  @JsonUnwrapped
+  public TaskOptions task = new TaskOptions();
 
   @Section("Files")
   @Option(
@@ -99,6 +103,7 @@ public final class TestRequest extends Submittable {
 
   @Override
   void checkTogether() {
+    task.check(signals);
     requireFolder(signals, saveIn);
   }
 }

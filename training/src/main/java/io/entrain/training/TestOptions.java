@@ -1,8 +1,10 @@
 package io.entrain.training;
 
+import io.entrain.recordings.conversion.Choice;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.readout.OutputRecorder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param seed chooses other random numbers for the trials; null: the usual ones of the network
  * @param intracellular the potentials and currents that are written to a file of their own; null: none
  * @param allRates whether the results have the mean rates of all neurons, however many these are
+ * @param outputs reads out the trials, which are then written to a file of their own; null: the network has no readout
  */
 public record TestOptions(
     int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes,
-    @Nullable Long seed, Sampling sampling, IntracellularRecorder.@Nullable Choice intracellular, boolean allRates) {
+    @Nullable Long seed, Sampling sampling, IntracellularRecorder.@Nullable Choice intracellular, boolean allRates,
+    @Nullable OutputRecorder outputs) {
   /** How the trial currents of different trials are related. */
   public enum Sampling {
     /** Trials are independent. */
@@ -30,7 +34,7 @@ public record TestOptions(
 
   /** Options of a test of independent trials with the usual random numbers. */
   public TestOptions(int trials, int @Nullable [] neurons, @Nullable RestorePoint restorePoint, int threads, @Nullable SpikeOutput spikes) {
-    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT, null, false);
+    this(trials, neurons, restorePoint, threads, spikes, null, Sampling.INDEPENDENT, null, false, null);
   }
 
   /**

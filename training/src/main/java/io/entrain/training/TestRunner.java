@@ -33,6 +33,7 @@ import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.training.output.ResultFiles;
+import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -115,6 +116,8 @@ public final class TestRunner {
       if (intracellular != null) {
         intracellular.write(folder, results.weightsId());
       }
+      Optional.ofNullable(options.outputs())
+          .ifPresent(outputs -> OutputsFile.writeOfTest(folder, outputs, experiment, results.weightsId()));
       return results;
     }
   }
@@ -123,6 +126,7 @@ public final class TestRunner {
   public static List<Path> dependentFiles(Path folder) {
     List<Path> files = new ArrayList<>(ResultFiles.TEST_FIGURES.in(folder));
     files.addAll(IntracellularRecorder.FILES.in(folder));
+    files.addAll(ResultFiles.OUTPUTS.in(folder));
     for (SpikeFormat format : SpikeFormat.values()) {
       if (format != SpikeFormat.SONATA) {
         files.addAll(ResultFiles.spikes(format.fileName()).in(folder));
@@ -296,6 +300,7 @@ public final class TestRunner {
     if (intracellular != null) {
       intracellular.add(task, trial, simulated);
     }
+    Optional.ofNullable(options.outputs()).ifPresent(outputs -> outputs.add(experiment, task, trial, simulated.spikes()));
     if (!sources.isEmpty()) {
       sources.get(task).add(trial, simulated);
     }

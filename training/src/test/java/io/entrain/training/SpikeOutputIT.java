@@ -131,7 +131,8 @@ class SpikeOutputIT {
     entrain.test(new TestOptions(1, SOME, null, 1, all), folder, () -> {}, ProgressListener.NONE, nobody);
     Files.createDirectories(folder.resolve(IntracellularRecorder.NAME).resolve("in the way"));
     TestOptions recording =
-        new TestOptions(2, SOME, null, 1, all, null, TestOptions.Sampling.INDEPENDENT, new IntracellularRecorder.Choice(SOME, null), false);
+        new TestOptions(
+            2, SOME, null, 1, all, null, TestOptions.Sampling.INDEPENDENT, new IntracellularRecorder.Choice(SOME, null), false, null);
     assertThatThrownBy(() -> entrain.test(recording, folder, () -> {}, ProgressListener.NONE, nobody))
         .isInstanceOf(DataFileException.class);
     try (Hdf5File test = Hdf5File.open(folder.resolve("test.h5")); Hdf5File spikes = Hdf5File.open(folder.resolve("spikes.h5"))) {

@@ -6,6 +6,7 @@ import io.entrain.job.TestJob;
 import io.entrain.result.Document;
 import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.readout.ReadoutTrials;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -47,6 +48,7 @@ public final class TestOutput extends JobConsole {
       fields.put("correlation_mean", TestCorrelations.Summary.of(correlations.meanOfTrials()));
       fields.put("explained", correlations.explainedShare());
     }
+    result.outputs().flatMap(ReadoutTrials::score).ifPresent(score -> fields.put("readout", score));
     fields.put("excitation", mean(TestJob.balance(results, task, false).excitation()));
     fields.put("inhibition", mean(TestJob.balance(results, task, false).inhibition()));
     return fields;

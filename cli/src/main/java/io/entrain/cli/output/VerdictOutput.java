@@ -10,6 +10,8 @@ import io.entrain.job.fit.PerturbFoldsJob;
 import io.entrain.job.fit.ReportJob;
 import io.entrain.perturbation.Estimate;
 import io.entrain.perturbation.PerturbationResults;
+import io.entrain.perturbation.ReadoutChange;
+import io.entrain.perturbation.ReadoutEffect;
 import io.entrain.perturbation.Recovery;
 import io.entrain.perturbation.ScreenResults;
 import io.entrain.perturbation.TimeJump;
@@ -37,7 +39,8 @@ public final class VerdictOutput extends JobConsole {
   private record Fields(
       String name, String perturbation, double fromS, double toS, int checkpointLoop, int neurons, int pairs,
       List<EffectVerdict> effects, List<SessionEffect> sessions, @Nullable Estimate recovery, double @Nullable [] recoveryPeriodS,
-      List<Double> recoveryDraws, @Nullable TimeJump timeJump, List<Path> files, List<Warning> warnings, List<Warning> caveats,
+      List<Double> recoveryDraws, @Nullable TimeJump timeJump, List<ReadoutChange.Row> readout, List<Path> files, List<Warning> warnings,
+      List<Warning> caveats,
       Document document) {}
 
   /** A screen as JSON. Its matrices are in the first of the files. */
@@ -86,7 +89,8 @@ public final class VerdictOutput extends JobConsole {
         results.checkpointLoop(), results.perturbed().neurons().length, results.trials(), effect.verdicts(), effect.sessions(),
         recovery.isDefined() ? recovery.atEnd() : null,
         recovery.isDefined() ? new double[] {effect.seconds(recovery.fromMs()), effect.seconds(recovery.toMs())} : null,
-        recovery.draws(), results.timeJump().orElse(null), files, effect.warnings(), effect.caveats(), document);
+        recovery.draws(), results.timeJump().orElse(null), results.readout().map(ReadoutEffect::rows).orElse(List.of()), files,
+        effect.warnings(), effect.caveats(), document);
   }
 
   void print(ScreenJob.Result result) {

@@ -83,7 +83,7 @@ class PerturbationOnDeviceTest {
   void shouldRecordThePotentialsOfProcessors() throws IOException {
     new SmallExperiment(directory, PARAMETERS).init();
     IntracellularRecorder.Choice recorded = new IntracellularRecorder.Choice(new int[] {35, 2}, 0.5);
-    TestOptions options = new TestOptions(2, null, null, 1, null, null, TestOptions.Sampling.INDEPENDENT, recorded, false);
+    TestOptions options = new TestOptions(2, null, null, 1, null, null, TestOptions.Sampling.INDEPENDENT, recorded, false, null);
     LocalExperiment.open(directory, Backend.processors()).test(options, ProgressListener.NONE);
     byte[] expected = Files.readAllBytes(directory.resolve(IntracellularRecorder.NAME));
     Files.delete(directory.resolve(IntracellularRecorder.NAME));

@@ -124,7 +124,7 @@ record FitEvaluation(
   private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
     if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
-      return new TestJob.Result(TestResultsFile.read(files.getFirst()), files, List.of(), TestJob.Signals.NONE);
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), Optional.empty(), files, List.of(), TestJob.Signals.NONE);
     }
     int simulated = ScoringTrials
         .of(

@@ -38,6 +38,7 @@ final class PerturbFoldsDocument {
     Table more = document.detail("");
     for (Part part : parts) {
       part.recovery().ifPresent(recovery -> addRecovery(part.title(), recovery, document, more));
+      part.decoders().forEach(text -> document.note("With " + part.title() + ", in " + text));
       part.agreement().ifPresent(agreement -> more.say(agreement(part.title(), agreement)));
     }
     rows.addWarnings(result.warnings());

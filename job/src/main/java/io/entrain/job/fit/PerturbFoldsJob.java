@@ -11,6 +11,7 @@ import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.LearnedRecording;
 import io.entrain.job.PerturbJob;
+import io.entrain.job.ReadoutRows;
 import io.entrain.job.Reporter;
 import io.entrain.job.RequestedPerturbations;
 import io.entrain.job.Warning;
@@ -68,7 +69,8 @@ public final class PerturbFoldsJob {
   }
 
   /** The results of one perturbation. {@code title}: its change, with the ids of the units that it lists, and its period. */
-  public record Part(String title, List<FoldEffects> groups, Optional<Recoveries> recovery, Optional<UnitAgreement> agreement) {}
+  public record Part(
+      String title, List<FoldEffects> groups, Optional<Recoveries> recovery, Optional<UnitAgreement> agreement, List<String> decoders) {}
 
   /**
    * The {@link Recovery} after a perturbation in each fit.
@@ -144,11 +146,13 @@ public final class PerturbFoldsJob {
       List<PerturbationResults> ofFits = new ArrayList<>();
       List<List<Warning>> warnings = new ArrayList<>();
       List<FoldEffects.InFit> inFits = new ArrayList<>();
+      List<String> decoders = new ArrayList<>();
       for (int i = 0; i < fits.size(); i++) {
         Fit fit = fits.get(i);
         PerturbJob.Effect effect = results.get(i).effects().get(index);
         WeightsId weights = effect.results().weights();
         ofFits.add(effect.results());
+        ReadoutRows.of(effect).ifPresent(decoder -> decoders.add("fold " + fit.fold() + ", seed " + fit.seed() + ": " + decoder.answer()));
         warnings.add(Stream.concat(effect.caveats().stream(), effect.warnings().stream()).toList());
         for (EffectVerdict each : effect.verdicts()) {
           inFits.add(new FoldEffects.InFit(fit.fold(), fit.seed(), fit.directory(), weights.loop(), weights.digest(), each));
@@ -157,7 +161,7 @@ public final class PerturbFoldsJob {
       List<FoldEffects> groups = FoldEffects.byGroup(choices.get(index).change().text(), inFits);
       PerturbJob.Effect first = results.getFirst().effects().get(index);
       String title = PerturbationTimes.title(first.title(), first.period());
-      parts.add(new Part(title, groups, recoveries(ofFits), UnitAgreement.of(ofFits)));
+      parts.add(new Part(title, groups, recoveries(ofFits), UnitAgreement.of(ofFits), decoders));
       rows.add(new FoldTables.Effects(choices.get(index).fileName(), title, groups));
       if (plan.singles().contains(choices.get(index))) {
         Result own = Result.of(List.of(parts.getLast()), List.of(), CrossValidationPlan.merge(fits, warnings));

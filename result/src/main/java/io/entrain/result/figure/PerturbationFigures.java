@@ -96,7 +96,9 @@ public final class PerturbationFigures {
     rows.add(IntStream.range(0, tasks).mapToObj(this::ratesOfOthers).toList());
     rows.add(IntStream.range(0, tasks).mapToObj(this::changes).toList());
     rows.add(results.tasks().stream().map(this::changedNeurons).toList());
-    rows.add(results.tasks().stream().map(this::correlations).toList());
+    if (!results.isOfTask()) {
+      rows.add(results.tasks().stream().map(this::correlations).toList());
+    }
     List<String> remarks = new ArrayList<>();
     if (results.tasks().stream().anyMatch(task -> task.perturbation().position().other() >= 0)) {
       rows.add(results.tasks().stream().map(this::position).toList());

@@ -16,6 +16,7 @@ import io.entrain.result.table.TrialTables;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.metrics.SmoothedRates;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -76,6 +77,8 @@ public final class TestFigures {
         files.addAll(pair("sources", "Plastic current by area", of, of.sources(), () -> TrialTables.sources(results, task, listed)));
       }
     }
+    OutputsFile.examples(directory)
+        .ifPresent(examples -> files.add(Attachment.figure(() -> ReadoutFigures.ofTest(examples, results.overview().recorded()))));
     results.overview().rates().filter(_ -> means).ifPresent(rates -> {
       files.add(Attachment.figure(() -> NetworkFigures.population(results, rates)));
       files.add(Attachment.table("test-population", () -> TrialTables.population(results, rates)));

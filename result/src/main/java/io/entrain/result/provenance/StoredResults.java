@@ -22,6 +22,7 @@ import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.SpikeFormat;
 import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.training.output.ResultFiles;
+import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -133,13 +134,18 @@ public final class StoredResults {
 
   /** All results that the directory has. */
   public List<StoredResult> all() {
-    Stream<StoredResult> ofNetwork = Stream.of(test(), spikes(), comparison(), fit(), heldOutTrials()).flatMap(Optional::stream);
+    Stream<StoredResult> ofNetwork = Stream.of(test(), outputs(), spikes(), comparison(), fit(), heldOutTrials()).flatMap(Optional::stream);
     return Stream.of(ofNetwork.toList(), verdicts(), scansAndScreens()).flatMap(List::stream).toList();
   }
 
   /** The last test. */
   public Optional<StoredResult> test() {
     return find(TestResultsFile.NAME).map(file -> simulation(file, "'entrain test " + directoryWord + "'"));
+  }
+
+  /** The outputs of the last simulated trials of a network with a readout. */
+  public Optional<StoredResult> outputs() {
+    return find(OutputsFile.NAME).map(file -> simulation(file, "'entrain test " + directoryWord + "'"));
   }
 
   /** The spikes of the last test that saved them. */

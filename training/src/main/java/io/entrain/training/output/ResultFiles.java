@@ -70,11 +70,13 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
 
   public static final ResultFiles INTRACELLULAR = NONE.file("intracellular.h5", hdf5("plastic_current"));
 
+  public static final ResultFiles OUTPUTS = NONE.file("outputs.h5", hdf5("input_trial"));
+
   public static final ResultFiles TEST_FIGURES = NONE
       .figureWithTable("test-syninput-task#", "neuron,time_ms,target").figureWithTable("test-psth-task#", "neuron,bin_start_ms")
       .figureWithTable("test-raster-task#", "neuron,trial,time_ms").figureWithTable("test-sources-task#", "neuron,time_ms,current")
       .figureWithTable("test-population", "task,neuron,time_ms").figureWithTable("test-weights", "positive,negative,onto")
-      .figures("test-fit").tableOfFigure("test-correlation", "task,averaged_trials")
+      .figures("test-fit", "test-outputs").tableOfFigure("test-correlation", "task,averaged_trials")
       .tableOfFigure("test-explained", "task,neurons,explained").tableOfFigure("test-neurons", "task,neuron,correlation_trial");
 
   /** What {@code plot} draws besides the figures of a test. */
@@ -146,6 +148,7 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
     return NONE.file(name + ".h5", hdf5("perturbation")).file(name + ".json", json("format_version", "effects"))
         .file(name + "-verdicts.csv", table("perturbation,from_ms")).file(name + "-sessions.csv", table("session,group,neurons"))
         .figureWithTable(name, "task,from_ms,to_ms").figureWithTable(name + "-recovery", "bin_start_ms,bin_end_ms,recovery")
+        .figureWithTable(name + "-readout", "name,route,measure")
         .figures(name + "-effects").tableOfFigure(name + "-areas", "task,bin_start_ms")
         .tableOfFigure(name + "-neurons", "task,neuron,bin_start_ms").tableOfFigure(name + "-tasks", "task,other_task");
   }
@@ -153,7 +156,8 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
   /** The files of a scan in the folder {@value #SCANS}. */
   public static ResultFiles scan(String name) {
     return NONE.file(name + ".h5", hdf5("scanned")).file(name + ".csv", table("name,perturbation,from_ms"))
-        .file(name + "-sessions.csv", table("name,session,group")).figures(name);
+        .file(name + "-sessions.csv", table("name,session,group")).figures(name)
+        .figureWithTable(name + "-readout", "name,route,measure");
   }
 
   /** The files of a screen in the folder {@value #SCREENS}. */
@@ -180,7 +184,7 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
     Set<Path> found = new LinkedHashSet<>();
     Stream.of(
         TRAINING, TEST, TEST_FIGURES, OTHER_FIGURES, COMPARISON, COMPARISON_NOTES, MEAN_RATES, FIT, FOLD, ANALYSIS, AGREEMENT,
-        spikes("spikes.h5"), spikes("spikes.npz"), spikes("spikes.nwb"), INTRACELLULAR, of("report.html", REPORT))
+        spikes("spikes.h5"), spikes("spikes.npz"), spikes("spikes.nwb"), INTRACELLULAR, OUTPUTS, of("report.html", REPORT))
         .forEach(results -> found.addAll(results.in(directory)));
     Path comparisons = directory.resolve("comparisons");
     namesIn(comparisons).filter(name -> name.matches("[0-9a-f]{16}.*")).map(comparisons::resolve).forEach(found::add);

@@ -32,6 +32,11 @@ public record Readout(
     return weights instanceof ReadoutWeights.Traces;
   }
 
+  /** The readout of a task at other times. */
+  public Readout at(double[] otherTimesMs) {
+    return new Readout(name, channels, otherTimesMs, weights, choice, heldOut, notes);
+  }
+
   public float[][] outputs(SimulatedSpikes spikes, TimeConfig time) {
     return weights.outputs(spikes, time, timesMs);
   }
@@ -43,6 +48,11 @@ public record Readout(
       case SIGN -> List.of("-", "+");
       case LARGEST, LARGEST_AT_EACH_TIME -> channels;
     };
+  }
+
+  /** The names of some choices; an empty text for {@link #NO_CHOICE}. */
+  public List<String> labels(int[] choices) {
+    return Arrays.stream(choices).mapToObj(made -> made == NO_CHOICE ? "" : labels().get(made)).toList();
   }
 
   /** The number of choices that a trial makes. */

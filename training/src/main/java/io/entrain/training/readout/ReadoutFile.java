@@ -100,10 +100,6 @@ public record ReadoutFile(Readout readout, WantedOutputs wanted) {
       return WantedOutputs.NONE;
     }
     int[] tasks = file.ints(TASKS);
-    float[][][] all = file.array(float[][][].class, WANTED, tasks.length, times, channels);
-    return new WantedOutputs(
-        IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(-1))
-            .mapToObj(task -> IntStream.range(0, all.length).filter(row -> tasks[row] == task).mapToObj(row -> all[row]).toList())
-            .toList());
+    return WantedOutputs.of(tasks, file.array(float[][][].class, WANTED, tasks.length, times, channels));
   }
 }

@@ -1,9 +1,12 @@
 package io.entrain.training.readout;
 
+import io.entrain.attributes.Indices;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * How close the outputs of some trials are to the wanted ones.
@@ -13,35 +16,53 @@ import java.util.stream.IntStream;
  *     NaN if the wanted outputs do not vary
  */
 public record ReadoutScore(List<Accuracy> accuracies, double r2) {
-  /** The share of right choices among the trials that have a right one; NaN if there are none. */
-  public record Accuracy(double share, int trials) {
-    /** The standard error of the share. */
-    public double error() {
-      return trials < 2 ? Double.NaN : Math.sqrt(share * (1 - share) / (trials - 1));
-    }
-  }
+  /**
+   * The share of right choices among the trials that have a right one; NaN if there are none. For a decoder it is balanced: the mean over
+   * the classes of their shares.
+   *
+   * @param error its standard error
+   */
+  public record Accuracy(double share, double error, int trials) {}
 
   /** Both lists have an entry for each trial. */
   public static ReadoutScore of(Readout readout, List<float[][]> outputs, List<float[][]> wanted) {
-    int[] asked = new int[readout.decisions()];
-    int[] right = new int[asked.length];
-    double errors = 0;
-    for (int trial = 0; trial < outputs.size(); trial++) {
-      int[] made = readout.choices(outputs.get(trial), wanted.get(trial));
-      int[] expected = readout.choices(wanted.get(trial), wanted.get(trial));
-      for (int decision = 0; decision < asked.length; decision++) {
-        if (expected[decision] != Readout.NO_CHOICE) {
-          asked[decision]++;
-          right[decision] += made[decision] == expected[decision] ? 1 : 0;
-        }
+    return of(
+        readout, IntStream.range(0, outputs.size()).mapToObj(trial -> readout.choices(outputs.get(trial), wanted.get(trial))).toList(),
+        wanted.stream().map(trial -> readout.choices(trial, trial)).toList(),
+        IntStream.range(0, outputs.size()).mapToDouble(trial -> squaredError(outputs.get(trial), wanted.get(trial))).sum(),
+        variation(wanted));
+  }
+
+  static ReadoutScore of(Readout readout, List<int[]> made, List<int[]> right, double squaredError, double variation) {
+    List<Accuracy> accuracies = new ArrayList<>();
+    for (int index = 0; index < readout.decisions(); index++) {
+      int decision = index;
+      List<int[]> classes = classes(readout, right.stream().mapToInt(trial -> trial[decision]).toArray());
+      double sum = 0;
+      double variance = 0;
+      int trials = 0;
+      for (int[] members : classes) {
+        double share =
+            (double) Arrays.stream(members).filter(trial -> made.get(trial)[decision] == right.get(trial)[decision]).count()
+                / members.length;
+        sum += share;
+        variance += members.length < 2 ? Double.NaN : share * (1 - share) / (members.length - 1);
+        trials += members.length;
       }
-      errors += squaredError(outputs.get(trial), wanted.get(trial));
+      accuracies.add(
+          trials == 0
+              ? new Accuracy(Double.NaN, Double.NaN, 0)
+              : new Accuracy(sum / classes.size(), Math.sqrt(variance) / classes.size(), trials));
     }
-    double variation = variation(wanted);
-    return new ReadoutScore(
-        IntStream.range(0, asked.length).mapToObj(i -> new Accuracy(asked[i] == 0 ? Double.NaN : (double) right[i] / asked[i], asked[i]))
-            .toList(),
-        variation > 0 ? 1 - errors / variation : Double.NaN);
+    return new ReadoutScore(accuracies, variation > 0 ? 1 - squaredError / variation : Double.NaN);
+  }
+
+  /** The sets of trials that count equally in an accuracy. {@code right}: the right choice of each trial. */
+  public static List<int[]> classes(Readout readout, int[] right) {
+    Stream<int[]> sets = readout.isOfTask()
+        ? Stream.of(Indices.where(right.length, trial -> right[trial] != Readout.NO_CHOICE))
+        : IntStream.range(0, readout.labels().size()).mapToObj(label -> Indices.where(right.length, trial -> right[trial] == label));
+    return sets.filter(members -> members.length > 0).toList();
   }
 
   /** The sum of the squared errors of a trial, where outputs are asked. */

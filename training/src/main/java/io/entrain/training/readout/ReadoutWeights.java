@@ -19,6 +19,9 @@ public sealed interface ReadoutWeights {
   /** Whether a neuron has a weight other than 0. */
   boolean reads(int neuron);
 
+  /** Whether spikes after {@code fromMs} and up to {@code toMs} count in a row of the outputs, whose time is {@code timeMs}. */
+  boolean counts(int row, double timeMs, double fromMs, double toMs);
+
   /**
    * Weighted spike traces. A spike adds {@code 1 / tauMs} to the trace of its neuron, which then decays.
    *
@@ -59,6 +62,11 @@ public sealed interface ReadoutWeights {
     public boolean reads(int neuron) {
       return hasWeight(weights, neuron);
     }
+
+    @Override
+    public boolean counts(int row, double timeMs, double fromMs, double toMs) {
+      return fromMs < timeMs;
+    }
   }
 
   /** The spikes after {@code fromMs} and up to {@code toMs} add to one time of the outputs, with one set of weights. Both count from 0. */
@@ -97,6 +105,11 @@ public sealed interface ReadoutWeights {
     @Override
     public boolean reads(int neuron) {
       return Arrays.stream(weights).anyMatch(set -> hasWeight(set, neuron));
+    }
+
+    @Override
+    public boolean counts(int row, double timeMs, double fromMs, double toMs) {
+      return windows.stream().anyMatch(window -> window.time == row && window.fromMs < toMs && fromMs < window.toMs);
     }
   }
 

@@ -1,6 +1,8 @@
 package io.entrain.training.readout;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,14 @@ import org.jspecify.annotations.Nullable;
 public record WantedOutputs(List<List<float[][]>> ofTasks) {
   /** They are not known. */
   public static final WantedOutputs NONE = new WantedOutputs(List.of());
+
+  /** From the task of each trial, and its wanted outputs. */
+  static WantedOutputs of(int[] tasks, float[][][] trials) {
+    return new WantedOutputs(
+        IntStream.rangeClosed(0, Arrays.stream(tasks).max().orElse(-1))
+            .mapToObj(task -> IntStream.range(0, trials.length).filter(row -> tasks[row] == task).mapToObj(row -> trials[row]).toList())
+            .toList());
+  }
 
   public boolean areKnown() {
     return !ofTasks.isEmpty();

@@ -40,7 +40,8 @@ class ReadoutTest {
 
   private static Readout readout(ReadoutWeights weights, ChoiceRule rule) {
     List<String> channels = weights instanceof Traces ? List.of("a") : List.of("left", "right");
-    return new Readout("side", channels, new double[] {10, 20}, weights, rule, List.of(new HeldOutScore(0.8, 0.1, 0.5)), List.of("A note."));
+    return new Readout(
+        "side", channels, new double[] {10, 20}, weights, rule, List.of(new HeldOutScore(0.8, 0.1, 0.5)), List.of("A note."));
   }
 
   @Test
@@ -82,7 +83,8 @@ class ReadoutTest {
 
     ReadoutScore score = ReadoutScore.of(readout(COUNTS, ChoiceRule.LARGEST_AT_EACH_TIME), outputs, wanted);
 
-    assertThat(score.accuracies()).containsExactly(new ReadoutScore.Accuracy(0.5, 2), new ReadoutScore.Accuracy(Double.NaN, 0));
+    assertThat(score.accuracies())
+        .containsExactly(new ReadoutScore.Accuracy(0.5, Double.NaN, 2), new ReadoutScore.Accuracy(Double.NaN, Double.NaN, 0));
     assertThat(score.r2()).isEqualTo(-0.25);
   }
 
