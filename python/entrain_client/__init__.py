@@ -22,6 +22,7 @@ from .example import example_recording
 from .experiment import import_run, open, perturb  # noqa: A004 (this module is used as entrain.open)
 from .identifiers import by_id, by_index
 from .intracellular import Intracellular
+from .outputs import Outputs, ReadoutEffect
 from .prediction import Prediction
 from .record import Record
 from .recordings import Comparison, FittedNetwork, Recording, compare, convert, fit, inspect
@@ -38,7 +39,8 @@ __version__ = "0.10.0"
 
 __all__ = [
     "Cluster", "Comparison", "CrossValidation", "Document", "EmbeddedNetwork", "EntrainError", "EntrainWarning", "Experiment",
-    "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "PerturbationResults", "Prediction", "Record", "Recording", "Run",
-    "Scan", "Screen", "Spikes", "Synapses", "TaskNetwork", "TestResults", "Training", "TrialPrediction", "by_id", "by_index", "compare",
-    "connect", "convert", "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect", "open", "perturb", "train_task",
+    "FittedNetwork", "FoldComparison", "FoldEffects", "Intracellular", "Outputs", "PerturbationResults", "Prediction", "ReadoutEffect",
+    "Record", "Recording", "Run", "Scan", "Screen", "Spikes", "Synapses", "TaskNetwork", "TestResults", "Training", "TrialPrediction",
+    "by_id", "by_index", "compare", "connect", "convert", "cross_validate", "embed", "example_recording", "fit", "import_run", "inspect",
+    "open", "perturb", "train_task",
 ]  # fmt: skip

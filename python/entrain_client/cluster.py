@@ -23,6 +23,7 @@ from .messages import folder_for_arguments
 from .options import (
     CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, InitOptions, PerturbOptions, SweepOptions, TestOptions, Time,
     TrainTaskOptions)
+from .outputs import saved as saved_inputs
 from .record import Record
 from .signatures import Unpack, takes
 from .task import saved_task
@@ -280,8 +281,9 @@ class Cluster:
         ``restore``: the checkpoint. ``spikes="all"`` keeps the spikes. Other options are those of ``entrain test`` and :meth:`submit`.
         """
         given = {"ntrials": trials, "neurons": arguments.neurons("neurons", neurons, Path(directory)), "no_plot": True}
-        job = jobs.of("test", {**given, **options, **arguments.sampling(options, Path(directory))})
-        return self._submit(directory, {"job": job}, priority, nodes, send_as, key)
+        with folder_for_arguments() as folder:
+            passed = saved_inputs({**given, **options, **arguments.sampling(options, Path(directory))}, Path(folder), Path(directory))
+            return self._submit(directory, {"job": jobs.of("test", passed)}, priority, nodes, send_as, key)
 
     @takes(PerturbOptions)
     def submit_perturb(

@@ -14,7 +14,7 @@ from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Seque
 import h5py
 import numpy as np
 
-from . import alignment, arguments, batches, atomic_file, checkpoints, command, data, stored
+from . import alignment, arguments, batches, atomic_file, checkpoints, command, data, outputs, stored
 from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
@@ -199,13 +199,14 @@ class Experiment:
         sampling = arguments.sampling(options, self._ready())
         given: Mapping[str, object] = {"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling}
         with folder_for_arguments() as folder, command.holding():
+            given = outputs.saved(given, Path(folder), self.directory)
             signals = saved_signals(given.get("signals"), Path(folder), self.directory)
             command.run("test", self.directory, *command.options({**given, "signals": signals}))
             return TestResults(Path(options.get("save_in") or self.directory, "test.h5"), alignment.of(self.directory))
 
     def simulate(
         self,
-        trials: int = 20,
+        trials: Optional[int] = None,
         *,
         seed: Optional[int] = None,
         restore: Optional[Checkpoint] = None,
@@ -220,9 +221,17 @@ class Experiment:
         strength: Optional[Tuple[str, float]] = None,
         mix: Optional[Mapping[str, float]] = None,
         signals: Any = None,
+        inputs: FileOrData = None,
+        wanted: FileOrData = None,
+        choice_window: Union[str, Tuple[Time, Time], None] = None,
         **options: Any,
     ) -> Spikes:
         """Simulates independent trials of each condition with frozen weights, and returns the spikes of all neurons.
+
+        ``trials``: by default 20, or for a task, one for each of its inputs. If the network has a readout, the result has ``outputs`` and
+        ``choices``. ``inputs``: for a task, an array (trials, time, channels) of any length, in place of its held-out inputs; nothing is
+        then stored. ``wanted``: their wanted outputs, which say when a trial chooses. ``choice_window``: a beginning and an end in
+        seconds, between which all trials choose instead.
 
         ``seed``: the seed of the noise in these trials; the same seed gives the same spikes. Without one, a new one is drawn, which the
         result has as ``seed``. ``restore``: the checkpoint. ``hidden``: whether hidden neurons are included,
@@ -249,13 +258,16 @@ class Experiment:
         """
         directory = self._ready()
         given = {**options, **arguments.sampling({"record": record, "record_every": record_every}, directory)}
-        given.update(seed=_given_or_drawn(seed), restore=restore, spikes="all")
+        given.update(seed=_given_or_drawn(seed), restore=restore, spikes="all", wanted=wanted, choice_window=choice_window)
+        given = outputs.with_inputs({**given, "inputs": inputs, "signals": signals}, directory)
+        signals = given.pop("signals")
+        trials = 20 if trials is None and not outputs.is_task(directory) else trials
         if given.get("spikes_format") not in (None, "sonata"):
             raise EntrainError("spikes_format: simulate() returns the spikes; test() and perturb() write them in other formats")
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
         if "during" in options or any(value is not None for value in change.values()):
             spikes = self._perturbed_spikes(trials, hidden, {**given, **change, "signals": signals})
-        elif signals is not None or given.get("save_in"):
+        elif signals is not None or any(given.get(name) is not None for name in ("inputs", "wanted", "choice_window", "save_in")):
             with self._trial_folder(signals, {**given, "ntrials": trials}) as folder:
                 spikes = self._spikes(folder, hidden, record)
         else:
@@ -289,7 +301,8 @@ class Experiment:
         directory = self._ready()
         with folder_for_arguments() as folder, command.holding():
             trials = Path(options.get("save_in") or Path(folder, "trials"))
-            given: Mapping[str, object] = {**options, "signals": saved_signals(signals, Path(folder), self.directory), "save_in": trials}
+            given = outputs.saved({**options, "signals": signals, "save_in": trials}, Path(folder), directory)
+            given["signals"] = saved_signals(given["signals"], Path(folder), directory)
             command.run("test", directory, *command.options(given))
             yield trials
 
@@ -299,15 +312,16 @@ class Experiment:
         with h5py.File(folder / "spikes.h5", "r") as source:
             spikes = Spikes(source, aligned, results.times_ms[-1], results.learn_every_ms, hidden)
         spikes.intracellular = None if record is None else results.intracellular()
+        spikes.readout = results.readout
         return spikes
 
-    def _perturbed_spikes(self, trials: int, hidden: bool, options: Mapping[str, Any]) -> Spikes:
+    def _perturbed_spikes(self, trials: Optional[int], hidden: bool, options: Mapping[str, Any]) -> Spikes:
         """The standard errors of an effect need two pairs of trials, so a single trial is the first of two."""
         with tempfile.TemporaryDirectory() as folder, command.holding():
             options = {**options, "save_in": options.get("save_in") or folder}
             spikes = self.perturb(2 if trials == 1 else trials, **options).spikes(hidden)
             spikes.intracellular = None if options["record"] is None else spikes.effect.intracellular()
-        if trials == 1:
+        if trials == 1 or trials is None and spikes.inputs_of.tolist() == [spikes.inputs_of[0]] * 2:
             spikes._keep(np.arange(0, len(spikes.conditions), 2))
         return spikes
 
@@ -336,6 +350,9 @@ class Experiment:
         Networks that have learned recorded trials can also be shown other events: ``shift=("go", 300)`` lets an event come 300 ms later,
         ``strength=("cue", 0.5)`` makes it weaker (0 leaves it out), and ``mix={"left": 0.75, "right": 0.25}`` shows a condition between two
         others. ``signals``, as for :meth:`simulate`, replace the recorded ones in both trials of each pair.
+
+        If the network has a readout, the ``readout`` of the result has the change of its outputs and choices. A task has by default a pair
+        for each held-out input, and takes ``inputs``, ``wanted`` and ``choice_window`` as in :meth:`simulate`.
 
         ``controls``: the number of random sets of neurons with the same rates that are perturbed for comparison. ``restore``: the
         checkpoint. ``spikes``: ``"all"`` keeps the spikes, for :func:`compare` and :meth:`PerturbationResults.spikes`. Other options

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Collection, List, Optional, Sequence, Tup
 import h5py
 import numpy as np
 
-from . import display, stored
+from . import display, outputs, stored
 from .alignment import Alignment, read_json
 from .batches import stored_json, texts
 from .command import EntrainError
@@ -15,6 +15,7 @@ from .document import Document, document_of
 from .identifiers import by_index
 from .intracellular import Intracellular
 from .kept_file import KeptFile
+from .outputs import ReadoutEffect, WithOutputs
 from .record import Record
 from .spikes import Spikes
 from .tables import read_table
@@ -27,7 +28,7 @@ if TYPE_CHECKING:
 _REVIEW_FORMAT = 2
 
 
-class TestResults:
+class TestResults(WithOutputs):
     """The content of ``test.h5``. Arguments and axes called ``neuron`` take the number of a tested neuron in the network.
 
     ``neurons`` (M): the tested neurons. ``times_ms`` (time): times of the rows, ms into the learned window. ``currents`` (conditions,
@@ -37,7 +38,7 @@ class TestResults:
     network with its target, in single trials and for the mean over trials; NaN if the file does not have them.
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
-    conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording.
+    conditions. ``unit_ids`` (M): the ids of the tested neurons in the recording. ``readout``: the :class:`Outputs` of the trials, or None.
     """
 
     __test__ = False  # pytest would take this class for a test
@@ -64,6 +65,7 @@ class TestResults:
         self.unit_ids: np.ndarray = alignment.unit_ids(self.correlation_mean.shape[1])[self.neurons]
         self._alignment = alignment
         self._intracellular = KeptFile(Path(file).with_name("intracellular.h5"))
+        self.readout = outputs.of_test(Path(file).parent, alignment)
 
     def __repr__(self) -> str:
         return f"{self.trials} trials of {self.tasks} conditions, {len(self.neurons)} neurons, network of loop {self.checkpoint_loop}"
@@ -175,6 +177,7 @@ class PerturbationResults:
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
     perturbation on the same clock; None if they are not known.
 
+    ``readout``: the :class:`ReadoutEffect` on the outputs and choices; None if the network has no readout.
     ``sessions``: in a pooled network, the ``verdicts`` for each ``session``.
     ``warnings``: what must be known before the effect is believed, each with a ``kind`` and a ``message``.
     ``document``: the :class:`Document` with the answer and the figures; None if the result was stored without one.
@@ -231,6 +234,7 @@ class PerturbationResults:
         self.times_s = alignment.seconds(self.edges_ms[:-1])
         self.task_names = alignment.task_names(len(self.rates_hz))
         self.unit_ids = alignment.unit_ids(self.rates_hz.shape[2])
+        self.readout = ReadoutEffect(source["readout"], alignment) if "readout" in source else None
         self.name = file.stem
         self._alignment = alignment
         self._file = file
@@ -273,7 +277,7 @@ class PerturbationResults:
                 raise EntrainError(f"{self._spikes.path}: has other trials or weights than this result; {advice}")
             bin_ms = float(read_json(directory / "param.json").learn_every.removesuffix(" ms"))
             spikes = Spikes(source, self._alignment, self.edges_ms[-1], bin_ms, hidden)
-        spikes.effect = self
+        spikes.effect, spikes.readout = self, self.readout and self.readout.perturbed
         return spikes
 
     def __repr__(self) -> str:
@@ -313,10 +317,12 @@ class PerturbationResults:
 
         ``ax``: axes to draw on, one for each condition, and perhaps one more for the recovery. ``neurons``: those to average, as rows of a
         table, indices or a Boolean mask; by default those of ``mean_rate_hz``. Only their mean has a band for its standard error. Needs
-        Matplotlib; returns its figure.
+        Matplotlib; returns its figure. Of a task, it draws the outputs instead, unless ``neurons`` are given.
         """
         from . import figures
 
+        if neurons is None and self.readout is not None and self.readout._of_task and self.document is not None:
+            return self.document.plot(0, ax)
         curves = (self.mean_rate_hz, self.mean_change_hz, self.mean_change_error_hz)
         which = "the other neurons"
         if neurons is not None:

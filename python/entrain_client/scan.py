@@ -32,6 +32,8 @@ class Scan:
     ``recovery_error``. Its other columns are the ``name`` of the perturbation, its ``kind``, the neurons, synapses, event or mixture
     (``target``), the ``current``, ``shift_ms`` or ``strength``, the times ``from_s`` and ``to_s``, and in a cross-validation the ``fold``
     and the ``seed``.
+
+    ``readout``: a table with the same first columns, and the ``effects`` of each :class:`ReadoutEffect`; None without a readout.
     """
 
     def __init__(self, effects: Sequence[Tuple[Record, PerturbationResults]]) -> None:
@@ -46,6 +48,7 @@ class Scan:
         names = dict.fromkeys(name for row in rows for name in row)
         self.table: Record = Record(
             (name, np.array([np.nan if row.get(name) is None else row[name] for row in rows])) for name in names)
+        self.readout: Optional[Record] = _readout_table(effects)
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"], name: str = "scan") -> "Scan":  # noqa: A003
@@ -85,6 +88,8 @@ class Scan:
     def _shown(self) -> Tuple[Dict[str, List[str]], List[str]]:
         """The cells of the main columns, and the notes below them."""
         table = self.table
+        if self.readout is not None and any(effect.readout and effect.readout._of_task for effect in self.effects):
+            return self._shown_of_task()
         labels = [*self._independent_variables(), *self._varying_fits(), "group"]
         columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
         verdicts = [verdict for effect in self.effects for verdict in effect.verdicts]
@@ -96,6 +101,14 @@ class Scan:
         if np.isfinite(table.recovery).any():
             columns["recovery ± s.e. (%)"] = list(map(percent, table.recovery, table.recovery_error))
         return columns, [*notes, "Changes in the network have the 95 % interval of sampling noise.", *recovery_notes(self.warnings)]
+
+    def _shown_of_task(self) -> Tuple[Dict[str, List[str]], List[str]]:
+        """The first row of the findings of each perturbation."""
+        columns: Dict[str, List[str]] = {"perturbation": [effect._title() for effect in self.effects]}
+        findings = [effect.document.findings for effect in self.effects if effect.document]
+        for column, name in enumerate(max((each.header for each in findings), key=len)):
+            columns[name.lower()] = [(each.rows[0].cells + ["-"])[column] for each in findings]
+        return columns, ["The table readout has all measures of the outputs and choices, and table has the rates."]
 
     def _varying_fits(self) -> List[str]:
         return [name for name in ("fold", "seed") if name in self.table and not self._follows(name)]
@@ -201,6 +214,17 @@ def _read_network(folder: Path, name: str, aligned: alignment.Alignment) -> List
         return [PerturbationResults._stored(listed.with_name(f"{each}.h5"), aligned) for each in names]
     known = {each.stem for each in file.parent.glob("*.h5")} | {each.name[: -len("-scan.txt")] for each in listed.parent.glob("*-scan.txt")}
     raise EntrainError(f"name = {name!r}: must be one of the complete scans in {folder}: {', '.join(sorted(known)) or 'there are none'}")
+
+
+def _readout_table(effects: Sequence[Tuple[Record, PerturbationResults]]) -> Optional[Record]:
+    parts = [(Record(name=effect.name, **fit, **_variables(effect)), effect.readout.effects) for fit, effect in effects if effect.readout]
+    if not parts:
+        return None
+    sizes = [len(changes.route) for _, changes in parts]
+    names = dict.fromkeys(name for setting, _ in parts for name in setting)
+    table = Record((name, np.repeat([setting.get(name, np.nan) for setting, _ in parts], sizes)) for name in names)
+    table.update((name, np.concatenate([changes[name] for _, changes in parts])) for name in parts[0][1])
+    return table
 
 
 def _variables(effect: PerturbationResults) -> Dict[str, object]:

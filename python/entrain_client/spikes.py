@@ -8,6 +8,7 @@ import numpy as np
 from . import pynapple_objects
 from .alignment import Alignment
 from .command import EntrainError
+from .outputs import WithOutputs
 from .record import Record, with_columns
 
 if TYPE_CHECKING:
@@ -32,7 +33,7 @@ def histogram(trial: np.ndarray, times_s: np.ndarray, neuron: np.ndarray, shape:
     return np.bincount(cells, minlength=int(np.prod(shape))).reshape(shape)
 
 
-class Spikes:
+class Spikes(WithOutputs):
     """The spikes of all neurons within the window of some trials. Created by :meth:`Experiment.simulate` and :meth:`Recording.spikes`.
 
     ``times_s``, ``trial`` and ``neuron`` (spikes): the time of each spike after the alignment event, and the indices of its trial and its
@@ -46,7 +47,8 @@ class Spikes:
     ``seed``: the one with which :meth:`Experiment.simulate` gives these trials again; None for other trials.
 
     ``effect``: for perturbed trials, the :class:`PerturbationResults` with their verdicts; otherwise None. ``intracellular``: the
-    :class:`Intracellular` potentials and currents in the same trials, if ``record`` has asked for them; otherwise None.
+    :class:`Intracellular` potentials and currents in the same trials, if ``record`` has asked for them; otherwise None. ``readout``: the
+    :class:`Outputs` of simulated trials, or None. Its ``outputs``, ``choices``, ``wanted`` and ``inputs_of`` are also attributes here.
     """
 
     seed: Optional[int] = None
@@ -83,6 +85,7 @@ class Spikes:
         self.times_s, self.neuron, self.trial = self.times_s[kept], self.neuron[kept], np.searchsorted(trials, self.trial[kept])
         self.conditions = [self.conditions[trial] for trial in trials]
         self.trials = Record({name: column[trials] for name, column in self.trials.items()}, trial=np.arange(len(trials)))
+        self.readout = self.readout and self.readout._of(trials)
         if self.intracellular is not None:
             self.intracellular._keep(trials)
 
