@@ -21,6 +21,7 @@ import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
+import io.entrain.input.TaskInputs;
 import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.recordings.RecordedTrials;
@@ -41,6 +42,8 @@ import io.entrain.training.experiment.UnitNames;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.training.output.ResultFiles;
+import io.entrain.training.readout.OutputExamples;
+import io.entrain.training.readout.OutputsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +54,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +70,7 @@ public final class ReportData {
   /** Files whose changes the page follows. Those that change with every loop are missing here. */
   private static final Pattern SHOWN =
       Pattern.compile(
-          "entrain\\.conf|test\\.h5|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
+          "entrain\\.conf|test\\.h5|outputs\\.h5|task\\.json|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
               + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
               + Pattern.quote(ShardTimesFile.NAME) + "|" + PerturbationResultsFile.FOLDER + ".+(\\.json|"
               + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")|(" + ResultFiles.SCANS + "|" + ResultFiles.SCREENS
@@ -171,7 +175,11 @@ public final class ReportData {
 
   private void addResults(ObjectNode json, StoredNetwork network, StoredResults results) {
     Path directory = network.path();
-    if (FitMethod.of(network.config()).learnsMeanResponses()) {
+    results.outputs().filter(result -> admit(result, json)).flatMap(_ -> OutputsFile.examples(directory))
+        .ifPresent(examples -> json.set("readout", readout(examples)));
+    if (TaskInputs.areInputsOf(network.config())) {
+      json.set("task", VerdictsSection.document(directory.resolve("task.json")));
+    } else if (FitMethod.of(network.config()).learnsMeanResponses()) {
       addMeanResponses(json, directory, results);
     } else {
       addSingleTrials(json, directory, results);
@@ -192,6 +200,14 @@ public final class ReportData {
     if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
       MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
+  }
+
+  /** {@link Json#of} turns only the NaN of double precision into null. */
+  private static ObjectNode readout(OutputExamples examples) {
+    ObjectNode json = Json.of(examples);
+    json.findValues("wanted").stream().flatMap(JsonNode::valueStream).map(ArrayNode.class::cast).forEach(
+        row -> IntStream.range(0, row.size()).filter(channel -> Double.isNaN(row.get(channel).asDouble())).forEach(row::setNull));
+    return json;
   }
 
   /** Tests and comparisons are left out, because they are about means over trials. */

@@ -31,7 +31,8 @@ public final class ReportPage {
       List.of(
           "htm-preact.umd.js", "uPlot.iife.min.js", "common.js", "charts.js", "document.js", "score.js", "responses.js",
           "learning.js", "neurons.js", "activity.js",
-          "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "signals.js", "page.js",
+          "perturbations.js", "stimulations.js", "trajectories.js", "population.js", "run.js", "parameters.js", "signals.js", "readout.js",
+          "page.js",
           "study.js", "live.js", "cluster.js", "start.js");
 
   private ReportPage() {}

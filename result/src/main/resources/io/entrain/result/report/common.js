@@ -34,7 +34,7 @@ const withTask = (title, task) => taskName(task) ? `${title}, ${taskName(task)}`
 
 /** Times of a trial: from the event that recorded trials are aligned to, or else from the end of the stimulus. */
 const startMs = () => recordedTrials()?.start_ms ?? 0;
-const timeLabel = () => `time ${recordedTrials() ? "from " + recordedTrials().event : "after the stimulus"} (ms)`;
+const timeLabel = () => data.task ? "time (ms)" : `time ${recordedTrials() ? "from " + recordedTrials().event : "after the stimulus"} (ms)`;
 
 /** Names the dashed lines, with their times. `events`: names, and for each task a time in ms after the stimulus. */
 const dashed = events => {

@@ -22,6 +22,7 @@ const Page = () => {
   const activity = test?.traces.neurons.length > 0 && ["activity", "Activity", html`<${Activity} chosen=${chosen} choose=${setChosen} />`];
   const results = [
     ...singleTrialSections(),
+    data.readout && ["readout", data.readout.of_task ? "Trials" : "Decoder", html`<${SimulatedTrials} />`],
     test?.responses && ["examples", "Examples", html`<${Examples} />`],
     currentFit() && ["verdicts", "Checks", html`<${Verdicts} />`],
     (data.perturbations || data.scans_and_screens) && ["perturbations", "Perturbations", html`<${Perturbations} />`],
@@ -53,7 +54,8 @@ const Page = () => {
     ${data.in_study && html`<p class="problem">This is one fit of a cross-validation, and the others may disagree.
       The report of the directory above shows all of them.</p>`}
     <${NotCurrent} /><${Imaging} />
-    ${data.single_trials ? html`<${SignalScore} answer=${data.fit?.document.answer} score=${data.fit?.signals} /><${MissingTrials} />`
+    ${data.task ? html`<${TaskScore} />`
+    : data.single_trials ? html`<${SignalScore} answer=${data.fit?.document.answer} score=${data.fit?.signals} /><${MissingTrials} />`
     : html`${!comparison && html`<${Conclusion} />`}<${comparison ? Score : TrainingScore} />`}
     ${sections.map(([, , section]) => section)}`;
 };

@@ -35,6 +35,11 @@ const Perturbations = () => {
     return recovery.length === 0 ? [rate] : [rate, { ...common, y: "difference between conditions", lines: [
       { label: "without", x, y: x.map(() => 1), color: "target" }, { label: "with the perturbation", x, y: recovery, color: "second" }] }];
   }), [data.perturbations]);
+  if (data.task) {
+    return html`<section id="perturbations"><h2>Perturbations</h2>
+      <p class="soft">Each trial is simulated with and without the perturbation, with the same inputs and the same noise.</p>
+      ${[...single.map(table => table.document), ...data.scans_and_screens ?? []].map(result => html`<${Result} result=${result} />`)}</section>`;
+  }
   return html`<section id="perturbations"><h2>Perturbations</h2>
     <p class="soft">Change of the mean rate of each group of neurons while the perturbation lasts, on average over the conditions.
       Times count from the event that recorded trials are aligned to. The change in the network has the 95 % interval of its sampling

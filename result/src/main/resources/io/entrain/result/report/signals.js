@@ -28,11 +28,11 @@ const Legend = ({ entries }) => html`<p class="legend">${entries.map(({ label, c
   <span><i style=${{ background: `var(--${name})` }}></i>${label}</span>`)}</p>`;
 
 /** A part of a trial. All parts have the same axis of time. `labels`: texts on the y axis, each with its share of the height from the top. */
-const TrialFigure = ({ title, y, labels, height, paint, drawn }) => html`<${TimeFigure} title=${title} label=${title} from=${0}
-  to=${data.single_trials.held_out.to_ms} y=${{ label: y, labels }} height=${height} paint=${paint} drawn=${drawn} />`;
+const TrialFigure = ({ title, y, labels, toMs, height, paint, drawn }) => html`<${TimeFigure} title=${title} label=${title} from=${0}
+  to=${toMs} y=${{ label: y, labels }} height=${height} paint=${paint} drawn=${drawn} />`;
 
 /** Curves in a trial. Each of `lines` has `values` at equal distances, and the name of a color. `spikesMs` are drawn above them. */
-const TrialCurves = ({ title, y, lines, fromZero, spikesMs, height, drawn }) => {
+const TrialCurves = ({ title, y, lines, fromZero, spikesMs, toMs = data.single_trials.held_out.to_ms, height, drawn }) => {
   const known = lines.flatMap(line => line.values).filter(value => value != null);
   const low = known.reduce((a, b) => Math.min(a, b), fromZero ? 0 : known[0] ?? 0);
   const high = known.reduce((a, b) => Math.max(a, b), low);
@@ -49,18 +49,18 @@ const TrialCurves = ({ title, y, lines, fromZero, spikesMs, height, drawn }) => 
       pen.stroke();
     }
     pen.fillStyle = color("target");
-    spikesMs?.forEach(ms => pen.fillRect(ms / data.single_trials.held_out.to_ms * width - .75, .02 * plotHeight, 1.5, .1 * plotHeight));
+    spikesMs?.forEach(ms => pen.fillRect(ms / toMs * width - .75, .02 * plotHeight, 1.5, .1 * plotHeight));
   };
   const labels = ticks(bottom, low + range * 1.06, height > 150 ? 5 : 3).map(tick => [share(tick), short(tick)]);
-  return html`<${TrialFigure} title=${title} y=${y} labels=${labels} height=${height} paint=${paint} drawn=${drawn} />`;
+  return html`<${TrialFigure} title=${title} y=${y} labels=${labels} toMs=${toMs} height=${height} paint=${paint} drawn=${drawn} />`;
 };
 
 /** Rows of events in a trial. Each has a color, and either `timesMs`, or `values` at equal distances, which are drawn as shades. */
-const TrialRows = ({ title, y, rows, labels, height, drawn }) => {
+const TrialRows = ({ title, y, rows, labels, toMs = data.single_trials.held_out.to_ms, height, drawn }) => {
   const paint = (pen, width, plotHeight) => rows.forEach(({ timesMs, values, color: name }, row) => {
     const [top, size] = [(row + .1) / rows.length * plotHeight, Math.max(1, .8 * plotHeight / rows.length)];
     pen.fillStyle = color(name);
-    timesMs?.forEach(ms => pen.fillRect(ms / data.single_trials.held_out.to_ms * width - .75, top, 1.5, size));
+    timesMs?.forEach(ms => pen.fillRect(ms / toMs * width - .75, top, 1.5, size));
     const highest = Math.max(...values ?? []);
     values?.forEach((value, column) => {
       pen.globalAlpha = value > 0 ? value / highest : 0;
@@ -68,7 +68,7 @@ const TrialRows = ({ title, y, rows, labels, height, drawn }) => {
     });
     pen.globalAlpha = 1;
   });
-  return html`<${TrialFigure} title=${title} y=${y} labels=${labels} height=${height} paint=${paint} drawn=${drawn} />`;
+  return html`<${TrialFigure} title=${title} y=${y} labels=${labels} toMs=${toMs} height=${height} paint=${paint} drawn=${drawn} />`;
 };
 
 const TrialSignal = ({ signal, drawn }) => {
