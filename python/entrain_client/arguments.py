@@ -3,7 +3,7 @@
 import os
 import re
 from pathlib import Path
-from typing import Any, Dict, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -184,6 +184,7 @@ def _period_of(name: str, times_s: np.ndarray, given: Tuple[Any, ...]) -> Tuple[
 def fit(given: Mapping[str, Any], recording: object = None) -> Dict[str, object]:
     """The options of a fit to a recording. ``no_couplings=False`` asks for couplings, whatever the directory has recorded."""
     given = {**given, "excitatory": rows("excitatory", given.get("excitatory"), units_of(recording))}
+    given["readout_windows"] = windows("readout_windows", given.get("readout_windows"))
     refused = given.get("no_couplings")
     return dict(given) if refused is None else {**given, "no_couplings": None, "no_couplings" if refused else "couplings": True}
 
@@ -202,6 +203,16 @@ def seconds(given: object) -> Optional[float]:
     """A time as a number; None if it is none, or if it is a text such as ``go+100ms``."""
     found = re.fullmatch(r"\s*([-+]?[\d.]+(?:e-?\d+)?) *(\w+)\s*", time(given) or "")
     return round(float(found[1]) * SECONDS[found[2]], 9) if found and found[2] in SECONDS else None
+
+
+def windows(name: str, given: Any) -> Union[str, List[str], None]:
+    """One window or several, each as a beginning and an end, or as a text such as ``0s:0.5s``."""
+    if given is None or isinstance(given, str):
+        return given
+    listed = list(given) if isinstance(given, Iterable) else [given]
+    if any(not isinstance(each, Iterable) or (isinstance(each, str) and ":" not in each) for each in listed):
+        listed = [given]
+    return [each if isinstance(each, str) else ":".join(str(time(end, name)) for end in pair(name, each)) for each in listed]
 
 
 def window(given: Union[str, Sequence[Time], None]) -> Optional[str]:

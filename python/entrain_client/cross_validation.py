@@ -9,6 +9,7 @@ import numpy as np
 from . import alignment, arguments, command, scan_request, stored
 from .arguments import Drive
 from .command import EntrainError
+from .decoding import readout_scores
 from .document import document_of
 from .given_tables import saved_perturbation
 from .options import CrossValidateOptions, PerturbOptions
@@ -88,6 +89,7 @@ class CrossValidation:
     With signals, these shares are NaN. ``scores`` then has the bits per spike ``network_bits``, ``glm_bits`` and ``psth_bits``, and
     ``signal_score`` is the mean of ``FittedNetwork.signal_score`` over the fits; without signals, it is None.
     ``ablation`` is the mean of ``FittedNetwork.ablation`` over the fits, and ``stimulations`` that of the scores of each stimulation.
+    ``readout`` is the mean of ``FittedNetwork.readout``, or None.
     Each of the ``warnings`` has a ``kind`` and a ``message``. ``document``: the :class:`Document` with the answer; None if the
     result was stored without one.
     """
@@ -105,6 +107,7 @@ class CrossValidation:
         self.denoised_baseline = _estimate(result.denoised_baseline)
         self.denoised_difference = _estimate(result.denoised_difference)
         self.ablation: Optional[Record] = result.get("ablation")
+        self.readout: Optional[Record] = readout_scores(result.get("readout"))
         self.stimulations = Records(result.get("stimulations", ()))
         self.warnings = list(result.warnings)
         self.document = document_of(result)

@@ -100,6 +100,9 @@ class CrossValidateOptions(TypedDict, total=False):
     set: Union[Mapping[str, object], Texts]
     nloops: Optional[int]
     predict: Texts
+    readout: Optional[str]
+    readout_windows: Union[Texts, Sequence[Time], Sequence[Sequence[Time]]]
+    readout_kind: Optional[str]
     seeds: Optional[int]
     threads: Optional[int]
     gpu: Optional[int]
@@ -136,6 +139,9 @@ class FitOptions(TypedDict, total=False):
     set: Union[Mapping[str, object], Texts]
     nloops: Optional[int]
     predict: Texts
+    readout: Optional[str]
+    readout_windows: Union[Texts, Sequence[Time], Sequence[Sequence[Time]]]
+    readout_kind: Optional[str]
     format: Optional[str]
     threads: Optional[int]
     gpu: Optional[int]
@@ -282,6 +288,9 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "set": ("set", "array"),
         "nloops": ("loops", "integer"),
         "predict": ("predict", "names"),
+        "readout": ("readout", "string"),
+        "readout_windows": ("readout_windows", "names"),
+        "readout_kind": ("readout_kind", "string"),
         "seeds": ("seeds", "integer"),
     },
     "embed": {
@@ -315,6 +324,9 @@ JOB_FIELDS: Dict[str, Dict[str, Tuple[str, str]]] = {
         "set": ("set", "array"),
         "nloops": ("loops", "integer"),
         "predict": ("predict", "names"),
+        "readout": ("readout", "string"),
+        "readout_windows": ("readout_windows", "names"),
+        "readout_kind": ("readout_kind", "string"),
         "format": ("format", "string"),
     },
     "init": {

@@ -11,6 +11,7 @@ from . import alignment, arguments, command, display, pooling, stored
 from .arguments import Time
 from .command import EntrainError
 from .data_directory import Experiment
+from .decoding import readout_scores
 from .document import Document, document_of
 from .identifiers import by_id
 from .messages import folder_for_arguments
@@ -318,6 +319,17 @@ class FittedNetwork(Experiment):
         """
         return self._fit.get("signals") if self._state("fit.json") == "current" else None
 
+    @property
+    def readout(self) -> Optional[Record]:
+        """How well the readout decodes. None if the fit has none, or if the network was trained since.
+
+        It has the ``name``, the ``kind`` and the ``channels`` of what is decoded. ``held_out`` and ``simulated`` are the balanced accuracy
+        or the R² in recorded and in simulated trials, each with a ``value`` and an ``error``, or None if it is not known; ``chance`` is
+        that of a guess. For a column, they are means over the table ``windows``, which has ``from_s``, ``to_s`` and both scores.
+        """
+        current = self._state("fit.json") == "current"
+        return readout_scores(alignment.read_json(self.directory / "fit.json").get("readout")) if current else None
+
     def _reading(self) -> ContextManager[None]:
         """A block in which no other call can replace the last test or a comparison."""
         return command.reading(self._ready() / "test.h5")
@@ -533,8 +545,9 @@ def fit(
     condition, ``"tiled"``, ``"pulses"``, ``"cues"`` or ``"none"``; with pulses, the network has to generate the activity. ``hidden``: the
     number of hidden neurons of such a network. ``events``: the events that they follow. ``predict``: stimulations that are left out
     of training. ``no_couplings``: fit the PSTHs only. ``variability``: whether currents that vary between trials give the network the Fano
-    factors and noise correlations of the recording. ``set``: parameters, such as ``{"penlambda": 0.1}``. Other options are those of
-    ``entrain fit``.
+    factors and noise correlations of the recording. ``set``: parameters, such as ``{"penlambda": 0.1}``. ``readout``: a column of the
+    trials or a signal to decode, which can also be added to a complete fit; ``"none"`` removes it. ``readout_windows``: when it counts
+    spikes, such as ``[(0, 0.5), (0.5, 1)]``. Other options are those of ``entrain fit``.
 
     >>> network = entrain.fit("areas", "two-areas.h5", seed=1)
     >>> network.comparison

@@ -36,10 +36,12 @@ class Case(NamedTuple):
     python: Dict[str, Any] = {}
 
 
+READOUT = dict(readout="side", readout_kind="classes", readout_windows="0s:0.1s,0.1s:0.2s")
+WINDOWS_S = [(0, 0.1), (0.1, 0.2)]
 FITS = [
     Case(None, dict(seed=3, nloops=4, inputs="tiled", events="cue", excitatory="id < 9", couplings=True, predict="blue", set="sig = 0.25")),
     Case(None, dict(seed=4, nloops=4, no_couplings=True, no_variability=True), dict(no_variability=None, variability=False)),
-    Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True)),
+    Case(None, dict(seed=5, nloops=8, inputs="pulses", hidden=48, variability=True, **READOUT), dict(readout_windows=WINDOWS_S)),
 ]
 WITH_SIGNALS = Case(None, dict(seed=6, nloops=4))
 EMBEDDING = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5"

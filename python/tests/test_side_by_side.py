@@ -123,7 +123,7 @@ CALLS: Dict[str, Callable[[int], object]] = {
         "initialised", "param", "perturbations")},
     "Experiment.rates": beside(lambda: fitted().rates()),
     **{f"FittedNetwork.{name}": beside(lambda name=name: getattr(fitted(), name)) for name in (  # type: ignore[misc]
-        "comparison", "document", "verdict", "checkpoint_loop", "connectivity_check", "ablation", "signal_score")},
+        "comparison", "document", "verdict", "checkpoint_loop", "connectivity_check", "ablation", "signal_score", "readout")},
     "FittedNetwork.open": beside(fitted),
     "FittedNetwork.predict": beside(lambda: fitted().predict()),
     "FittedNetwork.predict_trials": lambda side: with_signals().simulate(2, seed=1) if side else with_signals().predict_trials(),

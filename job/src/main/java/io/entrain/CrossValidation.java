@@ -3,6 +3,7 @@ package io.entrain;
 import io.entrain.comparison.Ablation;
 import io.entrain.comparison.FoldScore;
 import io.entrain.config.ConfigException;
+import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.Warning;
 import io.entrain.job.fit.CompareFoldsJob;
@@ -93,6 +94,11 @@ public final class CrossValidation {
   /** The mean over the fits of their scores in single trials; empty unless the recording has signals. The shares are then unknown. */
   public Optional<SignalScore> signals() {
     return Optional.ofNullable(result.signals());
+  }
+
+  /** The mean over the fits of the scores of their readouts; empty if they have none. */
+  public Optional<DecodingScore> readout() {
+    return Optional.ofNullable(result.readout());
   }
 
   /** The warnings of the fits. Those that differ only in their numbers appear once. */

@@ -78,6 +78,24 @@ public final class FitOptions {
     return this;
   }
 
+  /**
+   * A column of the trials or a signal that is decoded, and read out of simulated trials; {@code none} removes the readout. A trained
+   * network is not trained again for it.
+   *
+   * @param windows when spikes are counted, such as {@code 0s:0.5s}; for a signal, they count from the time at which it is decoded
+   */
+  public FitOptions readout(String name, String... windows) {
+    spec.readout = name;
+    spec.readoutWindows = List.of(windows);
+    return this;
+  }
+
+  /** Whether the column of the readout has {@code classes} or {@code numbers}; by default, its values decide. */
+  public FitOptions readoutKind(String kind) {
+    spec.readoutKind = kind;
+    return this;
+  }
+
   /** Trains at most up to this loop; by default, 4 to 50 loops for each task. */
   public FitOptions loops(int number) {
     spec.loops = number;

@@ -110,6 +110,7 @@ class GeneratedInterfacesTest {
       case "choice_window" -> "Union[str, Tuple[Time, Time], None]";
       case "signals" -> "Union[Texts, Mapping[str, Any]]";
       case "signal_kind" -> "Union[Texts, Mapping[str, str]]";
+      case "readout_windows" -> "Union[Texts, Sequence[Time], Sequence[Sequence[Time]]]";
       case "sigma" -> "Union[float, FileOrData]";
       case "wiring", "static_wiring" -> "Wiring";
       case "record_every" -> "Optional[Time]";

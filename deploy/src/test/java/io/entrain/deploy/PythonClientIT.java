@@ -74,7 +74,8 @@ class PythonClientIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "test_client test_stored test_pulses test_kept_files test_experiment",
+        "test_client test_stored test_pulses test_kept_files test_experiment "
+            + "test_decoding.DecodingTest.test_decodes_classes_as_numpy_does_without_training_again",
         "test_pooling test_stimulations test_arrays test_cells test_embedding test_signals "
             + "test_side_by_side.OwnResultsTest.test_should_have_every_call_in_the_test_side_by_side"
       })
@@ -103,6 +104,13 @@ class PythonClientIT {
     Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
     assertThat(run(environment, python, TESTS.resolve("test_side_by_side.py").toString(), "OwnResultsTest", "StoredResultsTest"))
         .endsWith("OK\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldDecodeColumnsAndSignals() throws IOException, InterruptedException {
+    Map<String, String> environment = Map.of("ENTRAIN_JAVA_OPTS", QUICK_OPTIONS + " " + FewTrials.JVM_OPTION);
+    assertThat(run(environment, python, TESTS.resolve("test_decoding.py").toString())).endsWith("OK\n");
   }
 
   @Test

@@ -41,6 +41,8 @@
  * {@link io.entrain.fit.glm.SignalModel} gives the rates of each trial, and {@link io.entrain.fit.signals.SignalStart} the targets and the
  * weights.
  *
+ * <p>A <b>readout</b> does not change the network. {@link io.entrain.fit.decoding.DecoderTraining} fits it to the training trials.
+ *
  * <p>The package {@code io.entrain.job.fit} runs these steps, locks their directory, and stores their progress.
  */
 @NullMarked

@@ -62,7 +62,9 @@ public record Warning(Kind kind, String message) {
     /** The responses change in the course of the session, so that the score depends on how the folds are made. */
     DRIFT,
     /** The network explains less than half of the variance of the wanted outputs of its task. */
-    UNSOLVED_TASK
+    UNSOLVED_TASK,
+    /** What the network can know of the variable that its readout decodes, or which trials the readout leaves out. */
+    READOUT
   }
 
   public Warning {

@@ -73,6 +73,12 @@ public record SessionPart(String name, String group, int[] neurons, int[] trials
     return results;
   }
 
+  /** The rows of its trials that are used, in the order in which their activity is stored: task by task. */
+  public int[] storedRows(Session recording) {
+    double[] task = recording.trials().numbers(ConvertedRecording.TASK);
+    return Indices.sortedBy(Indices.where(trials, row -> task[row] > 0), row -> task[row]);
+  }
+
   /** The position of a task of the recording among the {@link #tasks}; negative if the session lacks it. */
   public int ownTask(int task) {
     return Arrays.binarySearch(tasks, task);

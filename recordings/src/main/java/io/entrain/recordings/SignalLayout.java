@@ -58,6 +58,10 @@ public record SignalLayout(List<Signal> signals, Timing timing, Map<String, Read
     return readings.getOrDefault(own.name, new Reading(own.events ? SignalKind.EVENTS : SignalKind.SMOOTH, 0));
   }
 
+  public boolean has(String name) {
+    return signals.stream().anyMatch(signal -> signal.name.equals(name));
+  }
+
   /** The number of columns of all signals. */
   public int width() {
     return firstColumn(signals.size());

@@ -2,9 +2,14 @@ package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.config.ConfigException;
+import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork.Inputs;
+import io.entrain.fit.decoding.DecodedVariable;
+import io.entrain.fit.decoding.DecoderChoices;
+import io.entrain.fit.decoding.Period;
 import io.entrain.fit.pulses.PulseParameters;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -14,6 +19,7 @@ import picocli.CommandLine.Option;
  */
 public sealed class FitChoices extends OptionGroup permits FitSpec {
   public static final String DEFAULT_INPUTS = "tiled";
+  public static final String NO_READOUT = "none";
 
   @Section(Section.MAIN)
   @Option(
@@ -91,7 +97,56 @@ public sealed class FitChoices extends OptionGroup permits FitSpec {
       description = "Stimulations of the recording that the network does not learn, but predicts (default: it learns all).")
   public List<String> predict = List.of();
 
+  @Section("The readout")
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @Option(
+      names = "--readout",
+      paramLabel = "NAME",
+      description = "A column of the trials or a signal, which is decoded from the recorded training trials and then read out of simulated "
+          + "ones. It can be added or changed without training again, and stays until NAME is " + NO_READOUT + ".")
+  public @Nullable String readout;
+
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  @Option(
+      names = "--readout-windows",
+      paramLabel = "FROM:TO",
+      split = ",",
+      description = "When the readout counts spikes, such as 0s:0.5s,0.5s:1s. A column is decoded in each window (default: steps of "
+          + "250 ms). A signal is decoded from all of them, and they count from its time (default: -200ms:-100ms,-100ms:0s).")
+  public List<String> readoutWindows = List.of();
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  @Option(
+      names = "--readout-kind",
+      paramLabel = "KIND",
+      description = "Whether the column of the readout has classes or numbers (default: numbers if it has more than 12 different ones).")
+  public @Nullable String readoutKind;
+
+  /** What the options of the readout ask for; empty if it is no readout. */
+  public final Optional<DecoderChoices> decoder() {
+    if (readout == null || readout.equals(NO_READOUT)) {
+      if (!readoutWindows.isEmpty() || readoutKind != null) {
+        throw new ConfigException("`readout_" + (readoutKind == null ? "windows" : "kind") + "`: needs the name of a `readout`");
+      }
+      return Optional.empty();
+    }
+    List<Period> windows = readoutWindows.stream().map(FitChoices::window).toList();
+    return Optional.of(new DecoderChoices(readout, windows, readoutKind == null ? null : DecodedVariable.Kind.ofColumn(readoutKind)));
+  }
+
+  private static Period window(String text) {
+    String place = "`readout_windows` " + SafeText.printable(text) + ": ";
+    String[] ends = text.split(":", -1);
+    if (ends.length != 2) {
+      throw new ConfigException(place + "must be a beginning and an end, such as 0s:0.5s");
+    }
+    return new Period(OptionConverters.Seconds.parse(place, ends[0]), OptionConverters.Seconds.parse(place, ends[1]));
+  }
+
   final void checkTogether() {
+    if (readout != null) { // otherwise the directory may have recorded one
+      var _ = decoder();
+    }
     if (hidden != null && hidden > PulseParameters.MAX_HIDDEN) {
       throw new ConfigException("`hidden` %d: must be from 0 to %d".formatted(hidden, PulseParameters.MAX_HIDDEN));
     }

@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  entrain convert session.nwb session.h5 --align cue --window -1s:2s --by side",
       "  entrain fit my-data session.h5",
-      "  entrain fit generated session.h5 --inputs pulses"
+      "  entrain fit generated session.h5 --inputs pulses",
+      "  entrain fit generated --readout side"
     })
 public final class FitRequest extends Submittable {
   @Parameters(

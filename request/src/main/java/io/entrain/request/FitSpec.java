@@ -20,7 +20,7 @@ public final class FitSpec extends FitChoices {
 
   /**
    * These options, and the earlier ones where these leave something open. A seed that is given becomes the last of the settings, so that it
-   * takes the place of any other; the result has no {@link #seed}.
+   * takes the place of any other; the result has no {@link #seed}. A readout that is named replaces all options of the earlier one.
    */
   public FitSpec over(FitSpec earlier) {
     FitSpec merged = copy(earlier);
@@ -38,7 +38,25 @@ public final class FitSpec extends FitChoices {
     if (inputs != null && !RecordedNetwork.method(inputs).hasHiddenPopulation()) {
       merged.hidden = hidden;
     }
-    return merged;
+    return readout == null ? merged : merged.withReadoutOf(this);
+  }
+
+  /** These options with the readout of others. The network does not depend on it. */
+  public FitSpec withReadoutOf(FitSpec other) {
+    FitSpec spec = copy(this);
+    spec.readout = NO_READOUT.equals(other.readout) ? null : other.readout;
+    spec.readoutWindows = other.readoutWindows;
+    spec.readoutKind = other.readoutKind;
+    return spec;
+  }
+
+  public FitSpec withoutReadout() {
+    return withReadoutOf(new FitSpec());
+  }
+
+  /** The options of the readout, as a command line has them. */
+  public List<String> readoutFlags() {
+    return new FitSpec().withReadoutOf(this).flags();
   }
 
   /** The value of {@link #variability}, or its default. */

@@ -30,12 +30,8 @@ public record SignalTrial(int row, TrialSignals.Trial signals, SpikeTrains.Trial
    * @param folds chooses among the folds, which count from 1
    */
   public static List<SignalTrial> of(Session recording, SessionPart session, TrialSignals signals, SpikeTrains spikes, IntPredicate folds) {
-    double[] tasks = recording.trials().numbers(ConvertedRecording.TASK);
     boolean hasFolds = recording.trials().has(ConvertedRecording.FOLD);
-    int[] rows = Indices.sortedBy(
-        Indices.where(
-            session.trials(), row -> tasks[row] > 0 && (!hasFolds || folds.test((int) recording.trials().number("fold", row)))),
-        row -> tasks[row]);
+    int[] rows = Indices.where(session.storedRows(recording), row -> !hasFolds || folds.test((int) recording.trials().number("fold", row)));
     return IntStream.range(0, rows.length)
         .mapToObj(
             i -> new SignalTrial(rows[i], signals.of(rows[i]), spikes.trials().get(i)))

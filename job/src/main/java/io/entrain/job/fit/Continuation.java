@@ -40,9 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a request may continue a fit or a cross-validation that is trained. No option may contradict a recorded one, except the
- * limit of loops and the number of seeds. A request that names its recording must also {@linkplain #requireAsNew give what it would give in
- * a new directory}. Resolved values are compared, so it does not matter how an option is written, or whether a default is named. This class
- * writes nothing; its caller holds the lock of the directory.
+ * limit of loops, the number of seeds and the readout. A request that names its recording must also {@linkplain #requireAsNew give what it
+ * would give in a new directory}. Resolved values are compared, so it does not matter how an option is written, or whether a default is
+ * named. This class writes nothing; its caller holds the lock of the directory.
  *
  * @param recording the file that the request names
  * @param given the options of the request
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 record Continuation(DirectoryIdentity work, RecordingFile recording, FitSpec given, DesignOverrides design, Reporter reporter) {
   /** The options as texts by name, with their defaults. Seed and settings are left out, because they are compared as parameters. */
   static Map<String, String> fixedOptions(FitSpec spec) {
-    FitSpec resolved = spec.withInputs(Objects.requireNonNullElse(spec.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS)));
+    FitSpec resolved = spec.withoutReadout().withInputs(Objects.requireNonNullElse(spec.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS)));
     if (resolved.hasDefaultVariability()) {
       resolved = resolved.withVariability(null); // so it does not matter whether the default is named
     }

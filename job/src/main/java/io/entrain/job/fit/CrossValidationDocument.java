@@ -35,6 +35,7 @@ final class CrossValidationDocument {
     }
     Table details = document.detail("");
     Optional.ofNullable(study.ablation()).ifPresent(ablation -> FitDocument.addAblation(ablation, document, details));
+    Optional.ofNullable(study.readout()).ifPresent(readout -> new ReadoutFindings(readout).addTo(document));
     int passed = (int) study.fits().stream().filter(FoldScore::determined).count();
     int checked = (int) study.fits().stream().filter(FoldScore::checked).count();
     boolean always = passed == study.fits().size();

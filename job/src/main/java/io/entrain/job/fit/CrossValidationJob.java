@@ -15,6 +15,7 @@ import io.entrain.engine.parallel.Parallel;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
+import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.method.FitSettings;
@@ -34,6 +35,7 @@ import io.entrain.perturbation.Estimate;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.TrialEvents;
 import io.entrain.request.CrossValidateRequest;
+import io.entrain.request.FitChoices;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.result.Document;
@@ -57,6 +59,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +118,13 @@ public final class CrossValidationJob {
     @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public List<SignalScore> signalsOfFits() {
       return SignalScore.ofFits(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList());
+    }
+
+    /** The mean over the fits of the scores of their readouts; null unless all of them have one. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    public @Nullable DecodingScore readout() {
+      int folds = (int) fits.stream().mapToInt(FoldScore::fold).distinct().count();
+      return DecodingScore.mean(fits.stream().map(fit -> fit.directory().resolve(ProvenanceFile.FIT_SUMMARY)).toList(), folds).orElse(null);
     }
 
     /** The mean over the fits of their scores in each stimulation. */
@@ -239,7 +249,9 @@ public final class CrossValidationJob {
     if (!hasParameters()) {
       MethodOptions.of(given.inputs, session).requireSupported(request.spec());
     }
-    FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED));
+    FitSpec spec = given.withSeed(ConfigLoader.writtenSeed(directory, given.settings()).orElse(CrossValidateRequest.DEFAULT_SEED))
+        .withReadoutOf(request.spec().over(earlier.map(CrossValidationPlan::spec).orElse(new FitSpec())));
+    IntStream.rangeClosed(1, folds).forEach(fold -> ReadoutStep.require(spec, recording, fold));
     int seeds = Objects.requireNonNullElse(request.seeds, continued.map(CrossValidationPlan::seeds).orElse(1));
     if ((long) folds * seeds > MAX_FITS) {
       throw new ConfigException("seeds = %d: %d folds with so many seeds are more than %d fits".formatted(seeds, folds, MAX_FITS));
@@ -260,11 +272,15 @@ public final class CrossValidationJob {
     }
     // A setting that changes nothing in the trained fits may still matter for the others.
     List<String> settings = plan.trainedFits(directory).size() == folds * seeds ? stored.spec().set : spec.set;
-    return new CrossValidationPlan(stored.spec().withLoops(spec.loops).withSettings(settings), folds, seeds, stored.recording(), design);
+    return new CrossValidationPlan(
+        stored.spec().withLoops(spec.loops).withSettings(settings).withReadoutOf(spec), folds, seeds, stored.recording(), design);
   }
 
   private Optional<FoldOutcome> outcome(Fit fit, CrossValidationPlan plan) {
-    return Optional.ofNullable(outcomes.computeIfAbsent(fit, _ -> FoldOutcome.stored(fit, plan.spec().loops).orElse(null)));
+    return Optional.ofNullable(
+        outcomes.computeIfAbsent(
+            fit,
+            _ -> FoldOutcome.stored(fit, plan.spec().loops).filter(_ -> ReadoutStep.isStored(fit.directory(), plan.spec())).orElse(null)));
   }
 
   private void fitHere(List<Fit> fits, CrossValidationPlan plan) {
@@ -328,6 +344,9 @@ public final class CrossValidationJob {
         base.copyTo(fit.directory(), given, "# A copy of the parameters of the cross-validation.\n", NeuronAttributes.FILE);
       }
       spec = spec.withSettings(base.inCopy(given).lines());
+    }
+    if (spec.readout == null) {
+      spec.readout = FitChoices.NO_READOUT; // the fit would keep the one that it has
     }
     // The options of a trained fit were checked with the plan.
     FitRequest single = FitRequest.of(fit.directory(), DirectoryIdentity.of(fit.directory()).isTrained() ? null : recording.path(), spec);

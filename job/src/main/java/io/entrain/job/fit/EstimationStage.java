@@ -136,7 +136,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     InitOptions options = SourceResolver.resolve(sources).with(reporter.context().threadsFor(config));
     FitDesign design = design(config, couplings.estimateFor(FitMethod.of(config).couplingTauMs(config, couplings.simultaneous())), rates);
     Provenance provenance = new Provenance(
-        null, null, sources, new Provenance.Recording(recording.path(), plan.recording()), fold, spec,
+        null, null, sources, new Provenance.Recording(recording.path(), plan.recording()), fold, spec.withoutReadout(),
         new Provenance.Refinement(rates.afterMs(), design.training().plannedLoopsPerTask(), false, 0), null, null, null);
     // Only this node can write the draft. The others meanwhile measure the variability, which the calibration needs next.
     Runnable nextStep = design.allowsCalibration() && spec.hasVariability() ? estimates::variability : () -> {};

@@ -45,6 +45,7 @@ final class FitDocument {
     Document document = Document.of(answer, recording(fit.recording()));
     Table about = describeCheckpoint(fit, document);
     fit.signals().ifPresent(score -> SignalFindings.addTo(document, score, fit.method()));
+    fit.readout().ifPresent(readout -> new ReadoutFindings(readout).addTo(document));
     addConnectivity(fit, warnings, document);
     addWarnings(fit, warnings, document, about);
     if (fit.method().generatesActivity()) {
@@ -84,6 +85,7 @@ final class FitDocument {
     });
     fit.ablation().ifPresent(ablation -> addAblation(ablation, document, about));
     comparison.ifPresent(compared -> CompareDocument.addVariability(compared.results(), document));
+    fit.readout().ifPresent(readout -> new ReadoutFindings(readout).addTo(document));
     addConnectivity(fit, warnings, document);
     comparison.ifPresent(compared -> {
       compared.results().stimulationScores().forEach(score -> CompareDocument.addStimulation(score, document));

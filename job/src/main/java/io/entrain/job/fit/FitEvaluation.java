@@ -10,6 +10,7 @@ import io.entrain.files.SafeText;
 import io.entrain.fit.ScoringTrials;
 import io.entrain.fit.coupling.SingleTrialScore;
 import io.entrain.fit.data.TrainingSet;
+import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.TypeContradictions;
@@ -67,7 +68,8 @@ record FitEvaluation(
   /** What the other files of a fit do not say, for programs that open the directory later. */
   private record Summary(
       int formatVersion, int checkpointLoop, @Nullable FitVerdict verdict, @Nullable SingleTrialScore singleTrials,
-      @Nullable Ablation ablation, @Nullable SignalScore signals, List<Warning> warnings, ResultInputs inputs, Document document) {}
+      @Nullable Ablation ablation, @Nullable SignalScore signals, @Nullable DecodingScore readout, List<Warning> warnings,
+      ResultInputs inputs, Document document) {}
 
   /** Runs the stage, and records it in the plan. The caller must hold the lock of the directory. */
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
@@ -75,15 +77,27 @@ record FitEvaluation(
     warnOfContradictedTypes(prepared);
     Checkpoint selected = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops);
     boolean means = method().learnsMeanResponses();
-    FitJob.Evaluation scored = means ? scoreMeans(prepared) : scoreSingleTrials(prepared, WeightsId.of(selected));
+    FitSpec spec = prepared.plan().spec();
+    Path file = directory.path().resolve(ProvenanceFile.FIT_SUMMARY);
+    boolean keepsReadout = isRepeated(prepared.plan()) && ReadoutStep.isStored(directory.path(), spec);
+    FitJob.Evaluation network = means ? scoreMeans(prepared) : scoreSingleTrials(prepared, WeightsId.of(selected));
+    Optional<ReadoutStep.Result> readout = spec.decoder().filter(_ -> !keepsReadout).map(
+        choices -> new ReadoutStep(directory, recording, prepared.scoredFold(), choices, reporter)
+            .run(network.loop(), spec.readoutFlags()));
+    FitJob.Evaluation scored = network.with(keepsReadout ? DecodingScore.read(file) : readout.map(ReadoutStep.Result::score));
+    scored.readout().ifPresent(score -> score.notes().forEach(note -> reporter.warn(Warning.Kind.READOUT, note)));
     ResultInputs inputs = means
         ? inputs(scored)
         : new ResultInputs(scored.loop(), WeightsId.of(selected).digest(), recording.sha256(), scored.heldOutFold(), 0);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
-        scored.ablation().orElse(null), scored.signals().orElse(null), reporter.warnings(),
+        scored.ablation().orElse(null), scored.signals().orElse(null), scored.readout().orElse(null), reporter.warnings(),
         inputs, FitDocument.of(scored, reporter.warnings()));
-    AtomicFile.writeText(directory.path().resolve(ProvenanceFile.FIT_SUMMARY), Json.pretty(Json.of(summary)) + "\n");
+    if (!keepsReadout) { // in this order, a readout never lies beside the scores of another one
+      ResultFiles.READOUT.removeFrom(directory.path(), List.of());
+    }
+    AtomicFile.writeText(file, Json.pretty(Json.of(summary)) + "\n");
+    readout.ifPresent(made -> made.file().write(directory.files()));
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
     return scored;
@@ -166,7 +180,7 @@ record FitEvaluation(
         .or(() -> new AblationStep(directory, recording, reporter).run(test.results(), score, prepared.scoredFold()));
     return new FitJob.Evaluation(
         directory.path(), method(), loop, comparison.map(CompareJob.Result::heldOutFold).orElse(0), comparison, verdict, ablation,
-        Optional.empty(), new FitJob.Started(recording.session(), trials), determined, alignment.isPresent(), files);
+        Optional.empty(), new FitJob.Started(recording.session(), trials), determined, alignment.isPresent(), files, Optional.empty());
   }
 
   private FitJob.Evaluation scoreSingleTrials(FitPreparation.Prepared prepared, WeightsId weights) {
@@ -175,7 +189,8 @@ record FitEvaluation(
         .run(weights, () -> estimates.of(fold, prepared.plan().spec()), isRepeated(prepared.plan()));
     return new FitJob.Evaluation(
         directory.path(), method(), weights.loop(), fold, Optional.empty(), Optional.empty(), Optional.empty(), score,
-        new FitJob.Started(recording.session(), trials), false, false, List.of(directory.path().resolve(ResultFiles.HELD_OUT_TRIALS)));
+        new FitJob.Started(recording.session(), trials), false, false, List.of(directory.path().resolve(ResultFiles.HELD_OUT_TRIALS)),
+        Optional.empty());
   }
 
   private FitVerdict verdict(CompareJob.Result compared, FitMethod method, Optional<String> alignment) {

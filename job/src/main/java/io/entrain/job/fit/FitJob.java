@@ -5,6 +5,7 @@ import io.entrain.comparison.RecordingFile;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.RunLock;
+import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.method.FitMethod;
@@ -65,6 +66,7 @@ public final class FitJob {
    * @param determined whether the weights predict single trials as well as the recording allows
    * @param misaligned whether the neurons follow another event than the one that the trials are aligned to
    * @param files all results that were written, besides those of the initialisation and the checkpoints
+   * @param readout the scores of the readout; empty if the fit has none
    */
   public record Evaluation(
       Path directory,
@@ -78,7 +80,14 @@ public final class FitJob {
       Started recording,
       boolean determined,
       boolean misaligned,
-      List<Path> files) {}
+      List<Path> files,
+      Optional<DecodingScore> readout) {
+
+    Evaluation with(Optional<DecodingScore> score) {
+      return new Evaluation(
+          directory, method, loop, heldOutFold, comparison, verdict, ablation, signals, recording, determined, misaligned, files, score);
+    }
+  }
 
   /** The fit begins, with this recording. */
   public record Started(Session session, RecordedTrials trials) implements JobEvent {

@@ -172,6 +172,14 @@ final class FitPlan {
     return text;
   }
 
+  /** Takes over the readout of other options. No stage has to be repeated for it. */
+  void setReadoutOf(FitSpec other) {
+    if (!spec.readoutFlags().equals(other.readoutFlags())) {
+      spec = spec.withReadoutOf(other);
+      save();
+    }
+  }
+
   /** Replaces the specification, and forgets what was done from this stage on. */
   void restart(Stage first, FitSpec other) {
     spec = other;

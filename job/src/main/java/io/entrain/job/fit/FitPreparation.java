@@ -81,19 +81,21 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
   /** {@code known}: the options of the trained network. */
   private Prepared resume(FitSpec known) {
     Path directory = request.directory;
+    Integer fold = known.fold;
+    int scoredFold = fold == null ? Objects.requireNonNullElse(request.spec.fold, defaultFold()) : fold;
+    FitSpec readout = request.spec.over(FitPlan.read(directory).map(FitPlan::spec).orElse(new FitSpec()));
+    ReadoutStep.require(readout, recording, scoredFold);
     FitPlan plan = FitPlan.read(directory)
         .filter(stored -> stored.isComplete(Stage.CALIBRATION) && ProvenanceFile.read(directory).fit() != null)
         .orElseGet(() -> FitPlan.adopt(directory, known, recording.sha256()));
+    plan.setReadoutOf(readout);
     Integer loops = request.spec.loops == null ? plan.spec().loops : request.spec.loops;
     if (!plan.hasResultFor(loops)) {
       plan.restart(Stage.EVALUATION, plan.spec().withLoops(loops));
     }
     plan.repeatWarnings(Stage.ESTIMATION, reporter);
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
-    Integer fold = known.fold;
-    return fold == null
-        ? new Prepared(plan, OptionalInt.empty(), Objects.requireNonNullElse(request.spec.fold, defaultFold()))
-        : new Prepared(plan, OptionalInt.of(fold), fold);
+    return new Prepared(plan, fold == null ? OptionalInt.empty() : OptionalInt.of(fold), scoredFold);
   }
 
   private boolean hasParameters() {
@@ -120,13 +122,15 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
     FitSpec spec = options.resolved(given).withFold(fold).withInputs(inputs)
         .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
+    ReadoutStep.require(spec, recording, fold);
     Optional<FitPlan> ofRecording = stored.filter(plan -> plan.recording().equals(checksum));
     DesignOverrides overrides = design.orElse(ofRecording.map(FitPlan::overrides).orElse(DesignOverrides.NONE));
     Optional<FitPlan> continued =
-        ofRecording.filter(plan -> plan.spec().equals(spec) && plan.overrides().equals(overrides) && isUsable(plan));
+        ofRecording.filter(plan -> plan.spec().withReadoutOf(spec).equals(spec) && plan.overrides().equals(overrides) && isUsable(plan));
     continued.ifPresent(plan -> plan.repeatWarnings(Stage.ESTIMATION, reporter));
     Prepared prepared = continued.map(plan -> new Prepared(plan, OptionalInt.of(fold), fold))
         .orElseGet(() -> FitDirectory.restoringIfRefused(directory, () -> estimate(spec, overrides, fold, ownParameters)));
+    prepared.plan.setReadoutOf(spec);
     calibrate(prepared.plan, fold);
     return prepared;
   }

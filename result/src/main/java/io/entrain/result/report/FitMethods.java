@@ -5,6 +5,8 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.Parameter;
 import io.entrain.config.expression.ValueText;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.fit.decoding.DecodedVariable.Kind;
+import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
 import io.entrain.input.TimeCourse;
@@ -31,6 +33,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What one fit has done, from the files in its directory, as clauses for a {@link MethodsParagraph}. */
 final class FitMethods {
@@ -151,6 +154,17 @@ final class FitMethods {
       long folds = heldOutFold() == 0 ? 0 : Arrays.stream(session.trials().numbers("fold")).filter(Double::isFinite).distinct().count();
       return "the recording had " + trials + " trials in " + (sessions == 1 ? "one session" : sessions + " sessions")
           + when(folds > 0, ", which were divided into " + folds + " folds");
+    }).orElse("");
+  }
+
+  String readout() {
+    return DecodingScore.read(directory.resolve(ProvenanceFile.FIT_SUMMARY)).map(readout -> {
+      String windows = readout.windows().stream().map(window -> window.period().text()).collect(Collectors.joining(", "));
+      return ("we decoded %s from the spike counts of the units (%s) by ridge regression on the recorded training trials, with a penalty "
+          + "from five-fold cross-validation over these trials, and report the %s of this decoder (\u00b1 jackknife s.e. over trials)")
+          .formatted(
+              readout.name(), readout.kind() == Kind.SIGNAL ? windows + " from each decoded time" : "separately in " + windows,
+              readout.kind() == Kind.CLASSES ? "balanced accuracy" : "R\u00b2");
     }).orElse("");
   }
 

@@ -23,7 +23,7 @@ final class MethodsParagraph {
     }
     List<String> clauses = merged(fits.stream().map(FitMethods::training).toList());
     clauses.add(scoring(fits));
-    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.scoredBins(), fit.scoredTrials())).toList()));
+    clauses.addAll(merged(fits.stream().map(fit -> List.of(fit.scoredBins(), fit.scoredTrials(), fit.readout())).toList()));
     if (fits.getFirst().heldOutFold() > 0) {
       clauses.add("held-out trials that are interleaved with training trials do not test for drift during a session");
     }

@@ -53,6 +53,9 @@ public record ResultFiles(List<Named> files, List<String> figures, List<Named> t
       .file("task.h5", hdf5("control_loss")).file("recorded-columns.txt", beginning("[0-9a-f]{16} "))
       .file("readout.h5", hdf5("readout_weights"));
 
+  /** The file of a network that a fit may replace without an initialisation. */
+  public static final ResultFiles READOUT = NONE.file("readout.h5", hdf5("readout_weights"));
+
   public static final ResultFiles ESTIMATION = NONE.file("estimated-rates.h5", FileKind.recording("estimated_rates"));
 
   /** The files of a training besides its checkpoints. */

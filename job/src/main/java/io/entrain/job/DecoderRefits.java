@@ -1,0 +1,53 @@
+package io.entrain.job;
+
+import io.entrain.comparison.RecordingFile;
+import io.entrain.engine.parallel.Lazy;
+import io.entrain.fit.decoding.Decoder;
+import io.entrain.fit.decoding.DecoderTraining;
+import io.entrain.perturbation.SparedReadouts;
+import io.entrain.result.provenance.StoredNetwork;
+import io.entrain.training.readout.Readout;
+import io.entrain.training.readout.ReadoutFile;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Fits the decoder of a network again without the perturbed units, to the same recorded trials. Thread-safe. */
+final class DecoderRefits implements SparedReadouts {
+  private final Readout full;
+  private final Lazy<Optional<RecordedDecoding>> recorded;
+  private final Map<BitSet, Optional<Readout>> refits = new HashMap<>();
+
+  private DecoderRefits(Readout full, StoredNetwork network, @Nullable RecordingFile given) {
+    this.full = full;
+    int fold = LearnedRecording.heldOutFold(network.provenance()).orElse(0);
+    recorded = new Lazy<>(
+        () -> LearnedRecording.find(network, given)
+            .map(recording -> RecordedDecoding.of(recording, fold, set -> DecoderTraining.of(set, full))));
+  }
+
+  /** {@code given}: where the recording is now; null: where the provenance says. It is read when the first decoder is asked for. */
+  static SparedReadouts of(StoredNetwork network, @Nullable RecordingFile given) {
+    return ReadoutFile.read(network.directory().files()).map(ReadoutFile::readout).filter(readout -> !readout.isOfTask())
+        .<SparedReadouts>map(readout -> new DecoderRefits(readout, network, given)).orElse(NONE);
+  }
+
+  @Override
+  public synchronized Optional<Readout> without(BitSet perturbed) {
+    int units = full.weights().neurons();
+    BitSet omitted = perturbed.get(0, units);
+    if (omitted.isEmpty()) {
+      return Optional.of(full);
+    }
+    return omitted.cardinality() == units ? Optional.empty() : refits.computeIfAbsent(omitted, this::refit);
+  }
+
+  private Optional<Readout> refit(BitSet omitted) {
+    return recorded.get().map(trials -> {
+      Decoder decoder = trials.training().fitWithout(omitted);
+      return decoder.readout(decoder.score(trials.heldOutTrials()), full.notes());
+    });
+  }
+}
