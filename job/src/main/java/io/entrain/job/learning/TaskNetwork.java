@@ -4,12 +4,12 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.engine.simulation.SimulatedSpikes;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.fit.teacher.CopiedWeights;
 import io.entrain.fit.teacher.Recurrence;
 import io.entrain.fit.teacher.TeacherDesign;
-import io.entrain.job.Reporter;
 import io.entrain.network.SynapseTable;
+import io.entrain.training.LocalExperiment;
 import io.entrain.training.TestRunner;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
@@ -19,20 +19,27 @@ import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.FiringRate;
+import io.entrain.training.readout.OutputRecorder;
 import io.entrain.training.readout.Readout;
-import io.entrain.training.readout.ReadoutScore;
+import io.entrain.training.readout.ReadoutFile;
+import io.entrain.training.readout.ReadoutPlan;
+import io.entrain.training.readout.ReadoutTrials;
 import io.entrain.training.readout.ReadoutWeights;
-import java.util.ArrayList;
+import io.entrain.training.readout.WantedOutputs;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A spiking network with the weights of a teacher, in memory. Its trials take the scored inputs in turn. */
-record TaskNetwork(CopiedWeights weights, Experiment experiment, Readout readout) {
-  /** The outputs of each scored trial, {@code [step][channel]}, and their score. */
-  record Scored(List<float[][]> outputs, TaskScore score) {}
-
-  private record Trial(float[][] outputs, int spikes) {}
+record TaskNetwork(CopiedWeights weights, Experiment experiment, ReadoutFile readout) {
+  /** A network with its scored trials. */
+  record Scored(TaskNetwork network, OutputRecorder recorder, TaskScore score) {
+    /** The outputs of each trial, {@code [step][channel]}. */
+    List<float[][]> outputs() {
+      ReadoutTrials all = recorder.trials();
+      return all.trials().stream().map(all::outputs).toList();
+    }
+  }
 
   /** The parameter file. */
   static String parameters(TaskSettings settings, SignalCode code) {
@@ -65,31 +72,29 @@ record TaskNetwork(CopiedWeights weights, Experiment experiment, Readout readout
         new ReadoutWeights.Traces(design.tauMs(), ofNeurons, Vectors.of(weights.outputs(), weights::constant)), data.choice(), List.of(),
         List.of());
     return new TaskNetwork(
-        weights, Experiment.of(config, ConstantsFactory.of(config, directory.plugins()), null, synapses, null, List.of(tables)), readout);
+        weights, Experiment.of(config, ConstantsFactory.of(config, directory.plugins()), null, synapses, null, List.of(tables)),
+        new ReadoutFile(readout, new WantedOutputs(List.of(data.scoredOutputs()))));
   }
 
-  /** Simulates one trial for each of these wanted outputs, with the noise of a test without a seed. */
-  Scored score(ExperimentDirectory directory, List<float[][]> wanted, String phase, Reporter reporter) {
+  /** Simulates one trial for each stored input, with the noise of a test without a seed. */
+  Scored score(LocalExperiment hardware, int threads, ProgressListener progress) {
     TimeConfig time = experiment.config().time();
-    List<Trial> trials = reporter.context().onHardware(directory, wanted.size(), hardware -> {
-      TestedNetwork network = TestedNetwork.ofPart(hardware, experiment, reporter.context().parallelism());
-      List<Trial> done = new ArrayList<>();
-      try {
-        network.run(TrialBatch.of(TestRunner.STREAM, false, wanted.size(), 1), (_, trial) -> {
-          SimulatedSpikes spikes = trial.spikes();
-          return new Trial(readout.outputs(spikes, time), spikes.size() - spikes.firstAfter(time.stimOffStep()));
-        }, (trial, index) -> {
-          done.add(trial);
-          reporter.advanced(phase, index + 1, wanted.size());
-        });
-      } finally {
-        network.release();
-      }
-      return done;
-    });
-    List<float[][]> outputs = trials.stream().map(Trial::outputs).toList();
-    long spikes = trials.stream().mapToLong(Trial::spikes).sum();
-    double rateHz = FiringRate.hz(spikes, weights.neurons(), time.dtMs(), time.steps() - time.stimOffStep()) / trials.size();
-    return new Scored(outputs, TaskScore.of(ReadoutScore.of(readout, outputs, wanted), rateHz));
+    int[] spikes = new int[readout.wanted().ofTasks().getFirst().size()];
+    OutputRecorder recorder = new OutputRecorder(ReadoutPlan.of(readout));
+    TestedNetwork network = TestedNetwork.ofPart(hardware, experiment, threads);
+    try {
+      network.run(TrialBatch.of(TestRunner.STREAM, false, spikes.length, 1), (index, trial) -> {
+        recorder.add(experiment, 0, index, trial.spikes());
+        return trial.spikes().size() - trial.spikes().firstAfter(time.stimOffStep());
+      }, (count, index) -> {
+        spikes[index] = count;
+        progress.advanced("trials", index + 1, spikes.length);
+      });
+    } finally {
+      network.release();
+    }
+    long all = IntStream.of(spikes).asLongStream().sum();
+    double rateHz = FiringRate.hz(all, weights.neurons(), time.dtMs(), time.steps() - time.stimOffStep()) / spikes.length;
+    return new Scored(this, recorder, TaskScore.of(recorder.trials().score().orElseThrow(), rateHz));
   }
 }

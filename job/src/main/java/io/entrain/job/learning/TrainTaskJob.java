@@ -8,6 +8,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
+import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.Directories;
@@ -16,17 +17,21 @@ import io.entrain.files.RunLock;
 import io.entrain.fit.teacher.SquaredError;
 import io.entrain.fit.teacher.StepSeries;
 import io.entrain.fit.teacher.Teacher;
+import io.entrain.fit.teacher.TeacherDesign;
 import io.entrain.input.TaskInputs;
 import io.entrain.input.TransferFunction;
 import io.entrain.job.JobContext;
 import io.entrain.job.NewParameterFile;
 import io.entrain.job.Reporter;
 import io.entrain.job.Warning;
+import io.entrain.job.learning.TaskNetwork.Scored;
 import io.entrain.recordings.TrialArray;
 import io.entrain.request.TrainTaskRequest;
 import io.entrain.result.Document;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
+import io.entrain.training.LocalExperiment;
+import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -38,14 +43,15 @@ import io.entrain.training.experiment.TaskTrials;
 import io.entrain.training.experiment.TransferFunctions;
 import io.entrain.training.initialisation.InitialPass;
 import io.entrain.training.output.ResultFiles;
-import io.entrain.training.readout.ReadoutFile;
-import io.entrain.training.readout.WantedOutputs;
+import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 
 /**
  * Trains a teacher on a task, scores the spiking network with its weights, and stores both together, all or nothing. Only the parameter
@@ -108,7 +114,8 @@ public final class TrainTaskJob {
   /** {@code arrays}: the files that were read. */
   private Result run(TrainTaskRequest request, List<Path> arrays) {
     Path parameters = directory.resolve(ConfigLoader.FILE_NAME);
-    reporter.outputs().reading(arrays).advising("give another directory").require(directory, ResultFiles.INITIALISATION, ResultFiles.TASK);
+    reporter.outputs().reading(arrays).advising("give another directory")
+        .require(directory, ResultFiles.INITIALISATION, ResultFiles.OUTPUTS, ResultFiles.TASK);
     if (!Files.exists(parameters) && Files.isDirectory(directory)
         && !NewParameterFile.hasOnly(directory, NewParameterFile.filesOfNewJob(arrays).or(file -> file.endsWith(LOCK)))) {
       throw new ConfigException(directory + ": contains other files; give a new directory");
@@ -125,7 +132,8 @@ public final class TrainTaskJob {
       SignalCode code = TaskTrials.code(data.inputs(), data.inputNames(), settings.step());
       AtomicFile.writeText(parameters, TaskNetwork.parameters(settings, code));
       try {
-        return train(ExperimentDirectory.openForInitialisation(directory), settings, code);
+        ExperimentDirectory opened = ExperimentDirectory.openForInitialisation(directory);
+        return reporter.context().onHardware(opened, data.scored().length, hardware -> train(hardware, settings, code));
       } catch (ConfigException e) {
         Directories.remove(parameters); // the next attempt draws another seed
         throw e;
@@ -158,27 +166,33 @@ public final class TrainTaskJob {
     return result(summary, TaskRecord.read(opened.files()));
   }
 
-  private Result train(ExperimentDirectory opened, TaskSettings settings, SignalCode code) {
-    ExperimentConfig config = opened.loaded().experiment();
+  /** The control runs beside the network if there is a thread to spare, because a teacher cannot keep many threads busy. */
+  private Result train(LocalExperiment hardware, TaskSettings settings, SignalCode code) {
+    ExperimentDirectory opened = hardware.directory();
+    ExperimentConfig config = hardware.config();
     int[] training = data.training();
-    StepSeries inputHz = inputRates(new SignalInputs(code, 0, config.time()), data.inputs().select(training).trials(), settings.step());
-    SquaredError loss = new SquaredError(new StepSeries(data.wanted().channels(), settings.step(), data.wanted().select(training).trials()));
+    int stepMs = settings.step();
+    StepSeries inputHz = inputRates(new SignalInputs(code, 0, config.time()), data.inputs().select(training).trials(), stepMs);
+    SquaredError loss = new SquaredError(new StepSeries(data.wanted().channels(), stepMs, data.wanted().select(training).trials()));
     TransferFunction cell = TransferFunctions.withWhiteNoise(config, opened.plugins())[0];
-    reporter.advanced(Teacher.PHASE, 0, settings.batches());
     TaskTables tables = TaskTrials.tables(config, code, data.inputs().select(data.scored()));
-    TaskNetwork network =
-        TaskNetwork.of(opened, tables, data, settings.design(), Teacher.train(settings.design(), cell, inputHz, loss, reporter));
-    TaskNetwork control = TaskNetwork.of(
-        opened, tables, data, settings.control(),
-        Teacher.train(
-            settings.control(), cell, inputHz, loss, (_, done, total) -> reporter.advanced("training without recurrence", done, total)));
-    List<float[][]> wanted = data.scoredOutputs();
-    TaskNetwork.Scored scored = network.score(opened, wanted, "trials", reporter);
-    TaskScore baseline = control.score(opened, wanted, "trials without recurrence", reporter).score();
-    TaskRecord record = new TaskRecord(data.scored(), scored.outputs(), network.weights().losses(), control.weights().losses());
-    Result result = result(new Summary(settings, training.length, data.heldOut().length, scored.score(), baseline), record);
+    BiFunction<TeacherDesign, ProgressListener, Scored> learn =
+        (design, progress) -> TaskNetwork.of(opened, tables, data, design, Teacher.train(design, cell, inputHz, loss, progress))
+            .score(hardware, reporter.context().parallelism(), progress);
+    AtomicReference<Scored> done = new AtomicReference<>();
+    reporter.advanced(Teacher.PHASE, 0, settings.batches());
+    Scored control = Parallel
+        .beside(() -> done.set(learn.apply(settings.design(), reporter)), () -> learn.apply(settings.control(), (phase, count, total) -> {
+          if (done.get() != null || reporter.cancelRequested()) {
+            reporter.advanced(phase + " without recurrence", count, total);
+          }
+        }));
+    Scored scored = Objects.requireNonNull(done.get());
+    TaskRecord record =
+        new TaskRecord(data.scored(), scored.outputs(), scored.network().weights().losses(), control.network().weights().losses());
+    Result result = result(new Summary(settings, training.length, data.heldOut().length, scored.score(), control.score()), record);
     reporter.advanced("writing the network", 0, 1);
-    write(opened, network, record, result);
+    write(opened, scored, record, result);
     return result;
   }
 
@@ -199,13 +213,15 @@ public final class TrainTaskJob {
     return new Result(summary, reporter.warnings(), TaskDocument.of(summary, data, record, reporter.warnings()));
   }
 
-  private void write(ExperimentDirectory opened, TaskNetwork network, TaskRecord record, Result result) {
+  private void write(ExperimentDirectory opened, Scored scored, TaskRecord record, Result result) {
+    TaskNetwork network = scored.network();
     Experiment experiment = network.experiment();
     int neurons = network.weights().neurons();
     List<Warning> lasting = result.warnings.stream().filter(warning -> warning.kind() != Warning.Kind.RUN).toList();
     opened.files().replace(reporter::warn, files -> {
       TaskTrials.write(files, experiment);
-      new ReadoutFile(network.readout(), new WantedOutputs(List.of(data.scoredOutputs()))).write(files);
+      network.readout().write(files);
+      OutputsFile.write(files.path(""), scored.recorder(), experiment, WeightsId.UNTRAINED);
       NeuronAttributes
           .write(files.path(""), AttributeTable.ofRows(neurons).with(GROUP, Vectors.of(neurons, i -> network.weights().unit(i) + 1)));
       files.writeInitial(InitialPass.run(experiment.config(), experiment.model().constants(), null, 1), experiment.config().population());

@@ -150,7 +150,7 @@ class TrainTaskJobIT {
 
     train(interrupted, tiny());
     train(folder.resolve("whole"), tiny().seed(drawn).threads(3));
-    for (String name : new String[] {"wpWeightIn.h5", "readout.h5", "task.h5", "task.json"}) {
+    for (String name : new String[] {"wpWeightIn.h5", "readout.h5", "outputs.h5", "task.h5", "task.json"}) {
       assertThat(interrupted.resolve(name)).hasSameBinaryContentAs(folder.resolve("whole").resolve(name));
     }
   }
