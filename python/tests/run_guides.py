@@ -12,7 +12,8 @@ import h5py
 import numpy as np
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells", "signals")
+TUTORIALS = ("signals", "task")
+PAGES = ("study", "recordings", "fitting", "perturbations", "analysis", "export", "sweeps", "connectomes", "embedding", "cells", *TUTORIALS)
 
 
 def text(page: str) -> str:
@@ -20,7 +21,7 @@ def text(page: str) -> str:
     if page == "study":
         readme = (ROOT / "python/README.md").read_text(encoding="utf-8")
         return readme.split("\n## From a recording to a network\n")[1].split("\n## ")[0]
-    return (ROOT / "docs" / ("tutorials" if page == "signals" else "how-to") / f"{page}.md").read_text(encoding="utf-8")
+    return (ROOT / "docs" / ("tutorials" if page in TUTORIALS else "how-to") / f"{page}.md").read_text(encoding="utf-8")
 
 
 def code(page: str) -> str:

@@ -166,7 +166,7 @@ class PythonClientIT {
   void shouldRunThePythonOfTheGuides() throws IOException, InterruptedException {
     String tools = Interpreter.withTools();
     assertThat(run(Map.of(), tools, TESTS.resolve("run_guides.py").toString()))
-        .contains("done: study", "done: sweeps", "done: connectomes", "done: embedding", "done: signals");
+        .contains("done: study", "done: sweeps", "done: connectomes", "done: embedding", "done: signals", "done: task");
     assertThat(List.of("simulated-spikes.csv", "effect.png", "trajectories.png")).allMatch(name -> Files.exists(folder.resolve(name)));
     run(
         Map.of("MYPYPATH", folder.resolve("python").toString()), tools, "-m", "mypy", "--strict", "--ignore-missing-imports",
