@@ -67,7 +67,8 @@ public final class TrainTaskRequest extends Submittable {
 
   @Option(
       names = "--batches", paramLabel = "N", converter = OptionConverters.Positive.class,
-      description = "Number of gradient steps, each with 16 trials (default: 2000). A hard task may need more.")
+      description = "Usual number of gradient steps, each with 16 trials (default: 2000). An easy task takes down to a third of them, "
+          + "and a hard one up to three times as many.")
   public @Nullable Integer batches;
 
   @Option(

@@ -3,11 +3,14 @@ package io.entrain.engine.linalg;
 /**
  * The steps of a network of {@value #UNITS} rate units, forwards and backwards, for {@value #TRIALS} trials at once. A row of a matrix is
  * one step of one trial, and the trials of a step are consecutive rows. Each sum is a chain of fused multiply-adds in ascending order, so
- * all implementations give the same bits. Stateless.
+ * all implementations give the same bits. Not thread-safe.
  */
 public sealed interface RateNetworkKernel permits ScalarRateNetworkKernel, VectorRateNetworkKernel {
-  int UNITS = 64;
+  int UNITS = DenseRows.PANEL;
   int TRIALS = 4;
+
+  /** A float from 0 to this number is rounded by adding it, and the last bits of the sum are the result. */
+  float ROUNDER = 1 << 23;
 
   /**
    * The equations of a unit: {@code r <- kept r + (1 - kept) g (g + noise z)}, where {@code g} is the square root of the rate at its
@@ -24,7 +27,7 @@ public sealed interface RateNetworkKernel permits ScalarRateNetworkKernel, Vecto
 
   /**
    * {@code sums[i] += a[k][i] * b[k]} for each row k from {@code from} to {@code to - 1}, and each i from {@code first} to {@code end - 1}.
-   * The number of these i is rounded up to a multiple of {@value #TRIALS}.
+   * {@code first} is a multiple of {@value #TRIALS}, and {@code end} is rounded up to one.
    */
   void addTransposedProduct(DenseRows a, int first, int end, int from, int to, DenseRows b, DenseRows sums);
 

@@ -5,24 +5,29 @@ final class ScalarRateNetworkKernel implements RateNetworkKernel {
   @Override
   public void addProduct(DenseRows a, int row, int from, int to, DenseRows b, DenseRows sums, int sumRow) {
     for (int trial = 0; trial < TRIALS; trial++) {
-      addRows(a.values(), a.at(row + trial) + from, 1, b, from, to, sums.values(), sums.at(sumRow + trial));
+      for (int k = from; k < to; k++) {
+        addRow(a.get(row + trial, k), b, k, sums, sumRow + trial);
+      }
     }
   }
 
   @Override
   public void addTransposedProduct(DenseRows a, int first, int end, int from, int to, DenseRows b, DenseRows sums) {
-    for (int i = first; i < first + Math.ceilDiv(end - first, TRIALS) * TRIALS; i++) {
-      addRows(a.values(), a.at(from) + i, a.stride(), b, from, to, sums.values(), sums.at(i));
+    for (int i = first; i < Math.ceilDiv(end, TRIALS) * TRIALS; i++) {
+      for (int k = from; k < to; k++) {
+        addRow(a.get(k, i), b, k, sums, i);
+      }
     }
   }
 
-  private static void addRows(float[] factors, int first, int step, DenseRows b, int from, int to, float[] sums, int at) {
+  private static void addRow(float factor, DenseRows b, int row, DenseRows sums, int sumRow) {
     float[] values = b.values();
-    for (int k = from; k < to; k++) {
-      float factor = factors[first + (k - from) * step];
-      int row = b.at(k);
-      for (int column = 0; column < b.stride(); column++) {
-        sums[at + column] = Math.fma(values[row + column], factor, sums[at + column]);
+    float[] target = sums.values();
+    for (int panel = 0; panel < b.columns(); panel += DenseRows.PANEL) {
+      int from = b.at(row, panel);
+      int at = sums.at(sumRow, panel);
+      for (int i = 0, count = Math.min(DenseRows.PANEL, b.columns() - panel); i < count; i++) {
+        target[at + i] = Math.fma(values[from + i], factor, target[at + i]);
       }
     }
   }
@@ -34,8 +39,8 @@ final class ScalarRateNetworkKernel implements RateNetworkKernel {
     for (int trial = 0; trial < TRIALS; trial++) {
       for (int unit = 0; unit < UNITS; unit++) {
         float place = Math.fma(currents.get(trial, unit), units.scale(), units.shift());
-        place = place > 0 ? Math.min(place, roots.length - 2) : 0;
-        int lower = (int) place;
+        place = place > 1 ? Math.min(place, roots.length - 2) : 1;
+        int lower = (int) ((place - 0.5f + ROUNDER) - ROUNDER);
         float rise = roots[lower + 1] - roots[lower];
         float root = Math.fma(place - lower, rise, roots[lower]);
         float noisy = Math.fma(units.normals()[normal + trial * UNITS + unit], units.noise(), root);

@@ -30,7 +30,7 @@ final class Adam {
     double squares = 0;
     for (Layer layer : layers) {
       for (float value : layer.gradient) {
-        squares += value * value;
+        squares += (double) value * value;
       }
     }
     if (!Double.isFinite(squares)) {
@@ -42,16 +42,21 @@ final class Adam {
     firstBias *= 1 - FIRST_GAIN;
     secondBias *= 1 - SECOND_GAIN;
     float size = (float) (learningRate * Math.sqrt(1 - secondBias) / (1 - firstBias));
+    float clip = (float) (length == 0 ? 1 : clipped / length);
     for (int i = 0; i < layers.size(); i++) {
-      update(layers.get(i), firstMoments.get(i), secondMoments.get(i), (float) (length == 0 ? 1 : clipped / length), size);
+      Layer layer = layers.get(i);
+      update(i, 0, Teacher.UNITS * layer.receivers, clip, size * layer.unitLearning);
+      update(i, Teacher.UNITS * layer.receivers, layer.parameters.length, clip, size);
     }
     return true;
   }
 
-  private static void update(Layer layer, float[] first, float[] second, float clip, float size) {
-    float[] parameters = layer.parameters;
-    float[] gradient = layer.gradient;
-    for (int i = 0; i < parameters.length; i++) {
+  private void update(int layer, int from, int to, float clip, float size) {
+    float[] parameters = layers.get(layer).parameters;
+    float[] gradient = layers.get(layer).gradient;
+    float[] first = firstMoments.get(layer);
+    float[] second = secondMoments.get(layer);
+    for (int i = from; i < to; i++) {
       float value = clip * gradient[i];
       first[i] += FIRST_GAIN * (value - first[i]);
       second[i] += SECOND_GAIN * (value * value - second[i]);

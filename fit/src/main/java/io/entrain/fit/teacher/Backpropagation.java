@@ -30,8 +30,7 @@ final class Backpropagation {
     this.network = network;
     this.inputs = inputs;
     this.loss = loss;
-    int maxSteps = IntStream.range(0, inputs.trials()).map(inputs::steps).max().orElseThrow();
-    groups = Stream.generate(() -> new TrialGroup(network, inputs, loss, maxSteps)).limit(GROUPS).toList();
+    groups = Stream.generate(() -> new TrialGroup(network, inputs, loss)).limit(GROUPS).toList();
   }
 
   /**
@@ -65,8 +64,7 @@ final class Backpropagation {
         rates[i % UNITS] += group.rateSums.get(i / UNITS, i % UNITS) / samples;
       }
     }
-    // The outputs read only the units and the constant.
-    Arrays.fill(network.outputs.gradient, UNITS * loss.channels(), network.one * loss.channels(), 0);
+    network.maskGradient();
     return new Result(sum, rates);
   }
 }

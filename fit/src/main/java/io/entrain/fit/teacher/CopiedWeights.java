@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
  */
 public final class CopiedWeights {
   private final int neurons;
+  private final int usedUnits;
+  private final int excitatoryUnits;
   private final int inputs;
   private final int[] groupSizes = new int[UNITS];
 
@@ -24,6 +26,8 @@ public final class CopiedWeights {
   CopiedWeights(RateNetwork network, InputTraces traces, Loss loss, int neurons, double currentUnit, double[] losses) {
     this.neurons = neurons;
     this.losses = losses;
+    usedUnits = network.usedUnits;
+    excitatoryUnits = network.excitatoryUnits();
     inputs = traces.inputs();
     IntStream.range(0, neurons).forEach(neuron -> groupSizes[unit(neuron)]++);
     DenseRows readout = network.outputs.weights;
@@ -34,7 +38,7 @@ public final class CopiedWeights {
 
   private double[] copy(DenseRows weights, int receiver, double scale, InputTraces traces) {
     double[] copied = new double[UNITS + inputs + 1];
-    for (int unit = 0; unit < UNITS; unit++) {
+    for (int unit = 0; unit < usedUnits; unit++) {
       copied[unit] = scale * weights.get(unit, receiver) * 1000 / RateNetwork.UNIT_HZ / groupSizes[unit];
     }
     double tonic = scale * weights.get(UNITS + inputs, receiver);
@@ -62,12 +66,12 @@ public final class CopiedWeights {
 
   /** The unit of the teacher that a neuron belongs to. */
   public int unit(int neuron) {
-    return (int) ((long) neuron * UNITS / neurons);
+    return (int) ((long) neuron * usedUnits / neurons);
   }
 
   /** With Dale's law, so many neurons are excitatory. They come first. */
   public int excitatory() {
-    return Math.toIntExact(Math.ceilDiv((long) neurons * RateNetwork.EXCITATORY, UNITS));
+    return Math.toIntExact(Math.ceilDiv((long) neurons * excitatoryUnits, Math.max(1, usedUnits)));
   }
 
   public double input(int neuron, int input) {
@@ -86,6 +90,11 @@ public final class CopiedWeights {
   /** An output is its {@link #constant}, plus the sum of these weights times the spike traces. */
   public double readout(int output, int neuron) {
     return ofOutputs[output][unit(neuron)];
+  }
+
+  /** With a {@link PoissonLoss}, an output also reads the input neurons, and last the tonic one. */
+  public double direct(int output, int input) {
+    return ofOutputs[output][UNITS + input];
   }
 
   public double constant(int output) {

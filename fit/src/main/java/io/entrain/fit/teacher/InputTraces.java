@@ -1,10 +1,12 @@
 package io.entrain.fit.teacher;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.linalg.DenseRows;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The expected spike traces of the input neurons in all trials, at the beginning of the lead-in and at the end of each step. The last
@@ -104,6 +106,10 @@ final class InputTraces {
     return traces.get(trial).length / (inputs + 1) - 1;
   }
 
+  int maxSteps() {
+    return IntStream.range(0, trials()).map(this::steps).max().orElseThrow();
+  }
+
   /** The share of a trace that is left after one step. */
   double kept() {
     return kept;
@@ -119,7 +125,7 @@ final class InputTraces {
   }
 
   /** Copies all traces at the beginning of a step. After the end of a trial, they keep their last values. */
-  void copy(int trial, int step, float[] into, int at) {
-    System.arraycopy(traces.get(trial), Math.min(step, steps(trial)) * (inputs + 1), into, at, inputs + 1);
+  void copy(int trial, int step, DenseRows states, int row) {
+    states.setRow(row, Teacher.UNITS, traces.get(trial), Math.min(step, steps(trial)) * (inputs + 1), inputs + 1);
   }
 }

@@ -4,6 +4,7 @@ import static io.entrain.fit.teacher.Teacher.UNITS;
 
 import io.entrain.engine.linalg.DenseRows;
 import io.entrain.engine.linalg.RateNetworkKernel;
+import java.util.Arrays;
 
 /**
  * The weights from the state of a teacher to its currents or to its outputs: a row for each source, and a column for each receiver. The
@@ -23,12 +24,16 @@ final class Layer {
   /** The weights from the units, with a row for each receiver. */
   final DenseRows transposed;
 
+  /** The factor of the learning rate for the weights from the units. */
+  final float unitLearning;
+
   private final int constantSource;
 
-  Layer(int sources, int receivers, int constantSource) {
+  Layer(int sources, int receivers, int constantSource, float unitLearning) {
     this.sources = sources;
     this.receivers = receivers;
     this.constantSource = constantSource;
+    this.unitLearning = unitLearning;
     parameters = new float[sources * receivers];
     gradient = new float[parameters.length];
     weights = matrix();
@@ -40,10 +45,15 @@ final class Layer {
     return new DenseRows(sources + RateNetworkKernel.TRIALS, receivers);
   }
 
+  /** Sets the parameters or the gradient of some sources to 0. */
+  void clear(float[] values, int fromSource, int toSource) {
+    Arrays.fill(values, fromSource * receivers, toSource * receivers, 0);
+  }
+
   /** Renews the weights after a change of the parameters. */
   void publish() {
     for (int source = 0; source < sources; source++) {
-      System.arraycopy(parameters, source * receivers, weights.values(), weights.at(source), receivers);
+      weights.setRow(source, 0, parameters, source * receivers, receivers);
     }
     for (int receiver = 0; receiver < receivers; receiver++) {
       float sum = 0;
@@ -57,13 +67,14 @@ final class Layer {
 
   /** Adds the derivatives by the weights of the sources from {@code first} on to the gradient. */
   void addGradient(DenseRows byWeights, int first) {
-    float[] values = byWeights.values();
-    int constant = byWeights.at(constantSource);
+    float[] constant = new float[receivers];
+    float[] row = new float[receivers];
+    byWeights.getRow(constantSource, constant);
     for (int source = first; source < sources; source++) {
       float share = source < UNITS ? RateNetwork.WANTED_RATE : 0;
-      int row = byWeights.at(source);
+      byWeights.getRow(source, row);
       for (int receiver = 0; receiver < receivers; receiver++) {
-        gradient[source * receivers + receiver] += values[row + receiver] - share * values[constant + receiver];
+        gradient[source * receivers + receiver] += row[receiver] - share * constant[receiver];
       }
     }
   }

@@ -1,9 +1,16 @@
 package io.entrain.fit.teacher;
 
+import io.entrain.engine.linalg.DenseRows;
+import io.entrain.engine.linalg.RateNetworkKernel;
+
 /** What the outputs of a teacher should be. Steps are those of the teacher, counted from the end of the lead-in. Thread-safe. */
-public abstract sealed class Loss permits SquaredError {
-  /** The outputs of one trial: that of a channel at the end of a step is at {@code first + step * stride + channel}. */
-  record Outputs(float[] values, float[] derivatives, int first, int stride) {}
+public abstract sealed class Loss permits SquaredError, PoissonLoss {
+  /** The outputs of one trial at the end of each step, and the derivatives of the loss by them, which begin as 0. */
+  record Outputs(DenseRows values, DenseRows derivatives, int firstRow) {
+    int row(int step) {
+      return firstRow + step * RateNetworkKernel.TRIALS;
+    }
+  }
 
   abstract int channels();
 
@@ -21,6 +28,12 @@ public abstract sealed class Loss permits SquaredError {
    * 1 if each output is its mean.
    */
   abstract double evaluate(int trial, Outputs outputs, float factor);
+
+  /** Whether the outputs get the traces of the inputs besides those of the units. */
+  abstract boolean readsInputs();
+
+  /** Whether a good teacher has a loss near 0. */
+  abstract boolean canVanish();
 
   /** The weight of the penalty on the mean rates of the units. */
   abstract double ratePenalty();

@@ -19,9 +19,6 @@ final class RateNetwork {
   /** The mean rate to which a penalty draws each unit, in {@link #UNIT_HZ}. */
   static final float WANTED_RATE = 0.5f;
 
-  /** With Dale's law, so many units are excitatory. */
-  static final int EXCITATORY = 3 * UNITS / 4;
-
   /** The noise of a unit, as a multiple of that of Poisson neurons. The excess makes the solution robust. */
   private static final double NOISE = 1.5;
 
@@ -34,13 +31,20 @@ final class RateNetwork {
   private static final double MIN_HZ = 1e-8;
 
   private static final double INITIAL_HZ = 12;
-  private static final double INITIAL_RECURRENT = 0.1;
+  private static final double INITIAL_RECURRENT = 0.05;
   private static final double INITIAL_INPUT = 0.3;
   private static final double INITIAL_READOUT = 0.0125;
   private static final double INITIAL_EXCITATION = 0.5;
   private static final double INITIAL_INHIBITION = -1.6;
 
+  /** A unit begins with a synapse onto itself, which slows its decay, so that gradients reach across a delay. */
+  private static final double INITIAL_SELF = 0.3;
+
+  /** Noisy gradients make weights wander. With the full learning rate, the network becomes chaotic before it has found a hard task. */
+  private static final float RECURRENT_LEARNING = 0.3f;
+
   final Recurrence recurrence;
+  final int usedUnits;
   final RateNetworkKernel.Units units;
   final Layer currents;
   final Layer outputs;
@@ -49,22 +53,27 @@ final class RateNetwork {
   final int tonic;
   final int one;
 
+  private final boolean readsInputs;
+
   RateNetwork(TeacherDesign design, TransferFunction cell, InputTraces inputs, double stepMs, Loss loss) {
     recurrence = design.recurrence();
+    usedUnits = design.usedUnits();
+    readsInputs = loss.readsInputs();
     tonic = UNITS + inputs.inputs();
     one = tonic + 1;
-    double initial = cell.meanInput(INITIAL_HZ) / cell.unit();
+    double initial = (cell.meanInput(INITIAL_HZ) - design.externalInput()) / cell.unit();
     double spacing = (MAX_BELOW + MAX_ABOVE) / POINTS;
     float[] roots = new float[POINTS];
     for (int i = 0; i < POINTS; i++) {
-      roots[i] = (float) Math.sqrt(Math.max(MIN_HZ, cell.rate((initial - MAX_BELOW + i * spacing) * cell.unit())) / UNIT_HZ);
+      double current = design.externalInput() + (initial - MAX_BELOW + i * spacing) * cell.unit();
+      roots[i] = (float) Math.sqrt(Math.max(MIN_HZ, cell.rate(current)) / UNIT_HZ);
     }
-    double spikesPerStep = UNIT_HZ * stepMs / 1000 * design.neurons() / UNITS;
+    double spikesPerStep = UNIT_HZ * stepMs / 1000 * Math.max(1, (double) design.neurons() / UNITS);
     units = new RateNetworkKernel.Units(
         roots, (float) (1 / spacing), (float) ((MAX_BELOW - initial) / spacing), (float) inputs.kept(),
         (float) (NOISE / Math.sqrt(spikesPerStep)), NormalTable.floatNumbers());
-    currents = new Layer(tonic + 1, UNITS, tonic);
-    outputs = new Layer(one + 1, loss.channels(), one);
+    currents = new Layer(tonic + 1, UNITS, tonic, RECURRENT_LEARNING);
+    outputs = new Layer(one + 1, loss.channels(), one, 1);
     initialise(RandomStream.of(design.seed(), "teacher-weights"), initial);
     publish();
   }
@@ -73,7 +82,8 @@ final class RateNetwork {
     for (int source = 0; source < tonic; source++) {
       double[] normals = random.normals(source, 0, UNITS + outputs.receivers);
       for (int unit = 0; unit < UNITS; unit++) {
-        double weight = source < UNITS ? recurrentWeight(source, normals[unit]) : INITIAL_INPUT * normals[unit] / Math.sqrt(tonic - UNITS);
+        double weight =
+            source < UNITS ? recurrentWeight(source, unit, normals[unit]) : INITIAL_INPUT * normals[unit] / Math.sqrt(tonic - UNITS);
         currents.parameters[source * UNITS + unit] = (float) weight;
       }
       for (int output = 0; output < outputs.receivers && source < UNITS; output++) {
@@ -81,14 +91,22 @@ final class RateNetwork {
       }
     }
     Arrays.fill(currents.parameters, tonic * UNITS, one * UNITS, (float) tonicCurrent);
+    layers().forEach(layer -> layer.clear(layer.parameters, usedUnits, UNITS));
   }
 
-  private double recurrentWeight(int source, double normal) {
-    return INITIAL_RECURRENT * switch (recurrence) {
-      case FREE -> normal;
-      case DALE -> Math.abs(normal) * (source < EXCITATORY ? INITIAL_EXCITATION : INITIAL_INHIBITION);
+  private double recurrentWeight(int source, int unit, double normal) {
+    double self = source == unit ? INITIAL_SELF : 0;
+    double size = INITIAL_RECURRENT * Math.abs(normal);
+    return switch (recurrence) {
+      case FREE -> self + INITIAL_RECURRENT * normal;
+      case DALE -> source < excitatoryUnits() ? self + INITIAL_EXCITATION * size : INITIAL_INHIBITION * size;
       case NONE -> 0;
     };
+  }
+
+  /** With Dale's law, so many units are excitatory. */
+  int excitatoryUnits() {
+    return 3 * usedUnits / 4;
   }
 
   List<Layer> layers() {
@@ -100,12 +118,18 @@ final class RateNetwork {
     return recurrence == Recurrence.NONE ? UNITS : 0;
   }
 
+  /** Removes the gradient of the weights that must stay 0. */
+  void maskGradient() {
+    layers().forEach(layer -> layer.clear(layer.gradient, usedUnits, UNITS));
+    outputs.clear(outputs.gradient, readsInputs ? tonic : UNITS, one);
+  }
+
   /** Enforces Dale's law on changed parameters, and renews the weights. */
   void publish() {
     if (recurrence == Recurrence.DALE) {
       float[] weights = currents.parameters;
       for (int i = 0; i < UNITS * UNITS; i++) {
-        weights[i] = i < EXCITATORY * UNITS ? Math.max(0, weights[i]) : Math.min(0, weights[i]);
+        weights[i] = i < excitatoryUnits() * UNITS ? Math.max(0, weights[i]) : Math.min(0, weights[i]);
       }
     }
     currents.publish();

@@ -115,17 +115,27 @@ public final class SquaredError extends Loss {
     float weight = (float) (factor / askedPerTrial);
     double sum = 0;
     for (int step = firstSteps[trial]; step < endSteps[trial]; step++) {
-      int at = outputs.first() + step * outputs.stride();
+      int row = outputs.row(step);
       for (int channel = 0; channel < means.length; channel++) {
         float value = target[step * means.length + channel];
         if (!Float.isNaN(value)) {
-          float error = outputs.values()[at + channel] - value;
-          outputs.derivatives()[at + channel] = 2 * weight * error;
+          float error = outputs.values().get(row, channel) - value;
+          outputs.derivatives().set(row, channel, 2 * weight * error);
           sum += (double) error * error;
         }
       }
     }
     return weight * sum;
+  }
+
+  @Override
+  boolean readsInputs() {
+    return false;
+  }
+
+  @Override
+  boolean canVanish() {
+    return true;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.entrain.fit.teacher;
 
+import static io.entrain.engine.linalg.RateNetworkKernel.TRIALS;
+
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.RateNetworkKernel;
 import io.entrain.engine.linalg.Vectors;
@@ -7,7 +9,8 @@ import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.TransferFunction;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Trains a rate network, and copies its weights to spiking neurons. The result depends neither on threads nor on the width of vectors. */
@@ -20,72 +23,101 @@ public final class Teacher {
 
   public static final String PHASE = "training the teacher";
 
-  private static final int WARM_UP_BATCHES = 50;
-
   /** The training has diverged if so many batches in a row have no finite gradient, or if the last ones have more than this loss. */
   private static final int MAX_FAILED_BATCHES = 20;
   private static final double MAX_FINAL_LOSS = 10;
 
+  /** A prediction is the mean of so many times the trials of a kernel. */
+  private static final int PREDICTION_ROUNDS = 4;
+
   private final TeacherDesign design;
-  private final Loss loss;
+  private final double currentUnit;
   private final InputTraces inputs;
   private final RateNetwork network;
+  private final List<Double> losses = new ArrayList<>();
+  private Loss loss;
 
-  private Teacher(TeacherDesign design, TransferFunction cell, StepSeries inputHz, Loss loss) {
+  /**
+   * An untrained teacher. Not thread-safe.
+   *
+   * @param cell the transfer function of the spiking neurons
+   * @param inputHz the rates of the input neurons, without the tonic one
+   * @throws ConfigException if inputs and outputs do not match
+   */
+  public Teacher(TeacherDesign design, TransferFunction cell, StepSeries inputHz, Loss loss) {
+    loss.requireMatching(inputHz);
     this.design = design;
     this.loss = loss;
+    currentUnit = cell.unit();
     inputs = new InputTraces(inputHz, design);
     network = new RateNetwork(design, cell, inputs, inputHz.teacherStepMs(), loss);
   }
 
-  /**
-   * Trains a teacher on the threads of the current job.
-   *
-   * @param cell the transfer function of the spiking neurons, which get no other current than that of the copied weights
-   * @param inputHz the rates of the input neurons, without the tonic one
-   * @param progress is called after each batch, on the calling thread; an exception from it ends the training
-   * @throws ConfigException if inputs and outputs do not match, or if the training diverges
-   */
+  /** Trains a new teacher in all trials, and returns its weights. */
   public static CopiedWeights train(TeacherDesign design, TransferFunction cell, StepSeries inputHz, Loss loss, ProgressListener progress) {
-    loss.requireMatching(inputHz);
     Teacher teacher = new Teacher(design, cell, inputHz, loss);
-    double[] losses = teacher.train(progress);
-    return new CopiedWeights(teacher.network, teacher.inputs, loss, design.neurons(), cell.unit(), losses);
+    teacher.learn(loss, IntStream.range(0, inputHz.trials().size()).toArray(), progress);
+    return teacher.copy();
   }
 
-  private double[] train(ProgressListener progress) {
+  /**
+   * Trains the present weights in some trials, on the threads of the current job.
+   *
+   * @param wanted the loss with which this teacher was made, or one in which the outputs mean the same
+   * @param progress is called after each batch, on the calling thread; an exception from it ends the training
+   * @throws ConfigException if the training diverges
+   */
+  public void learn(Loss wanted, int[] trials, ProgressListener progress) {
+    loss = wanted;
     Backpropagation backpropagation = new Backpropagation(network, inputs, loss);
     Adam adam = new Adam(network.layers());
+    Schedule schedule = new Schedule(design, loss.canVanish() && design.recurrence() != Recurrence.NONE, inputs.maxSteps());
     RandomStream random = RandomStream.of(design.seed(), "teacher-batches");
-    double[] losses = new double[design.batches()];
     double[] byRates = new double[UNITS];
     int failed = 0;
-    for (int batch = 0; batch < losses.length; batch++) {
-      DrawSequence draws = random.sequence(0, batch);
-      int[] trials = IntStream.range(0, Backpropagation.BATCH).map(_ -> draws.nextIndex(inputs.trials())).toArray();
-      Backpropagation.Result result = backpropagation.run(trials, RandomStream.mix(random.key() + batch), byRates);
-      losses[batch] = result.loss();
-      failed = adam.step(learningRate(batch + 1)) ? 0 : failed + 1;
+    while (!schedule.hasEnded()) {
+      DrawSequence draws = random.sequence(0, losses.size());
+      int[] batch = IntStream.range(0, Backpropagation.BATCH).map(_ -> trials[draws.nextIndex(trials.length)]).toArray();
+      Backpropagation.Result result = backpropagation.run(batch, RandomStream.mix(random.key() + losses.size()), byRates);
+      losses.add(result.loss());
+      failed = adam.step(schedule.learningRate()) ? 0 : failed + 1;
       if (failed == MAX_FAILED_BATCHES) {
-        throw diverged("its gradient is no longer finite after " + (batch + 1 - failed) + " batches");
+        throw diverged("its gradient is no longer finite after " + (losses.size() - failed) + " batches");
       }
       network.publish();
       // The rates of the last batch stand for those of the next one, whose groups so need not wait for each other.
       byRates = penaltyGradient(result.rates());
-      progress.advanced(PHASE, batch + 1, losses.length);
+      schedule.advance(result.loss());
+      progress.advanced(PHASE, schedule.position(), design.batches());
     }
-    double[] last = Arrays.copyOfRange(losses, Math.max(0, losses.length - MAX_FAILED_BATCHES), losses.length);
-    Arrays.sort(last);
-    if (!(last[last.length / 2] <= MAX_FINAL_LOSS)) {
+    List<Double> last = losses.stream().skip(Math.max(0, losses.size() - MAX_FAILED_BATCHES)).sorted().toList();
+    if (!(last.get(last.size() / 2) <= MAX_FINAL_LOSS)) {
       throw diverged("its outputs are far worse than constant ones");
     }
-    return losses;
   }
 
-  /** The rate rises at first, and then falls as a cosine. */
-  private double learningRate(int batch) {
-    double rising = Math.min(1, (double) batch / WARM_UP_BATCHES);
-    return design.learningRate() * rising * (1 + StrictMath.cos(Math.PI * batch / (design.batches() + 1))) / 2;
+  /** The mean counts that the present weights give in some trials, each in the order of its {@link PoissonLoss.Counts}. */
+  public List<float[]> expectedCounts(PoissonLoss counts, int[] trials) {
+    TrialGroup group = new TrialGroup(network, inputs, counts);
+    long key = RandomStream.of(design.seed(), "teacher-predictions").key();
+    List<float[]> expected = new ArrayList<>();
+    for (int trial : trials) {
+      float[] sums = new float[counts.counts(trial).values().length];
+      int[] copies = IntStream.range(0, TRIALS).map(_ -> trial).toArray();
+      for (int round = 0; round < PREDICTION_ROUNDS; round++) {
+        group.forward(copies, inputs.steps(trial), RandomStream.mix(key + (long) trial * PREDICTION_ROUNDS + round), 1);
+        for (int i = 0; i < TRIALS; i++) {
+          counts.addExpected(trial, group.outputs(i), 1f / (PREDICTION_ROUNDS * TRIALS), sums);
+        }
+      }
+      expected.add(sums);
+    }
+    return expected;
+  }
+
+  /** The present weights, for the spiking neurons. */
+  public CopiedWeights copy() {
+    return new CopiedWeights(network, inputs, loss, design.neurons(), currentUnit, losses.stream().mapToDouble(x -> x).toArray());
   }
 
   /** The penalty is the mean over the units of {@code (rate / wanted - 1)^2}, times its weight. */

@@ -37,11 +37,11 @@ final class TrialGroup {
   private int firstRead;
   private int lastRead;
 
-  TrialGroup(RateNetwork network, InputTraces inputs, Loss loss, int maxSteps) {
+  TrialGroup(RateNetwork network, InputTraces inputs, Loss loss) {
     this.network = network;
     this.inputs = inputs;
     this.loss = loss;
-    int rows = (maxSteps + 1) * TRIALS;
+    int rows = (inputs.maxSteps() + 1) * TRIALS;
     states = new DenseRows(rows, network.one + TRIALS);
     slopes = new DenseRows(rows, UNITS);
     outputs = new DenseRows(rows, loss.channels());
@@ -74,10 +74,14 @@ final class TrialGroup {
     }
     double sum = 0;
     for (int i = 0; i < TRIALS; i++) {
-      int first = outputs.at((inputs.leadSteps() + 1) * TRIALS + i);
-      sum += loss.evaluate(trials[i], new Loss.Outputs(outputs.values(), byOutputs.values(), first, TRIALS * outputs.stride()), factor);
+      sum += loss.evaluate(trials[i], outputs(i), factor);
     }
     return sum;
+  }
+
+  /** The outputs of one of the trials of the last {@link #forward}. */
+  Loss.Outputs outputs(int index) {
+    return new Loss.Outputs(outputs, byOutputs, (inputs.leadSteps() + 1) * TRIALS + index);
   }
 
   private void advance(int[] trials, int step, int normal) {
@@ -86,7 +90,7 @@ final class TrialGroup {
     kernel.addProduct(states, row, network.firstSource(), network.currents.sources, network.currents.weights, currents, 0);
     kernel.advance(network.units, normal, currents, states, slopes, row, rateSums);
     for (int i = 0; i < TRIALS; i++) {
-      inputs.copy(trials[i], step + 1, states.values(), states.at(next + i) + UNITS);
+      inputs.copy(trials[i], step + 1, states, next + i);
     }
     if (isRead(step + 1)) {
       outputs.clear(next, next + TRIALS);
