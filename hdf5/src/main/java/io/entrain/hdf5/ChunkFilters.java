@@ -141,9 +141,19 @@ final class ChunkFilters {
   }
 
   /**
-   * Decodes the shuffle filter, which stores the first bytes of all numbers, then the second bytes, and so on. An incomplete number at the
-   * end is not shuffled.
+   * The shuffle filter, which stores the first bytes of all numbers, then the second bytes, and so on. The data are whole numbers of this
+   * size. The filter of jHDF takes longer than the compression that follows.
    */
+  static byte[] shuffle(byte[] data, int size) {
+    byte[] result = new byte[data.length];
+    int count = data.length / size;
+    for (int part = 0; part < size; part++) {
+      copy(data, part, size, result, part * count, 1, count);
+    }
+    return result;
+  }
+
+  /** Reverses {@link #shuffle}. An incomplete number at the end is not shuffled. */
   private static byte[] unshuffle(byte[] data, int size) {
     byte[] result = new byte[data.length];
     int count = data.length / size;
@@ -151,13 +161,17 @@ final class ChunkFilters {
     for (int part = 0; part < size; part++) {
       int from = part * count;
       if (!Arrays.equals(data, from, from + count, zeros, 0, count)) { // the high bytes of integers are often all 0
-        for (int i = 0; i < count; i++) {
-          result[i * size + part] = data[from + i];
-        }
+        copy(data, from, 1, result, part, size, count);
       }
     }
     System.arraycopy(data, count * size, result, count * size, data.length - count * size);
     return result;
+  }
+
+  private static void copy(byte[] source, int from, int sourceStride, byte[] target, int at, int targetStride, int count) {
+    for (int i = 0; i < count; i++) {
+      target[at + i * targetStride] = source[from + i * sourceStride];
+    }
   }
 
   private static byte[] withoutChecksum(byte[] data) throws IOException {

@@ -54,7 +54,7 @@ final class ChunkWriter {
   }
 
   byte[] compress(byte[] chunk) {
-    return new DeflatePipelineFilter().encode(new ByteShuffleFilter().encode(chunk, new int[] {elementBytes}), DEFLATE_LEVEL);
+    return new DeflatePipelineFilter().encode(ChunkFilters.shuffle(chunk, elementBytes), DEFLATE_LEVEL);
   }
 
   /** Writes a compressed chunk at the position of the channel. {@code start}: the indices of its first element, ascending in C order. */
