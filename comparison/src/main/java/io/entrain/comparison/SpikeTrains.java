@@ -390,31 +390,36 @@ public record SpikeTrains(int neurons, double periodMs, double binMs, boolean an
     TrialActivity activity = TrialActivity.read(file, group);
     double binMs = 1000 * activity.binS();
     IntFunction<double[]> observed = PartlyObserved.read(file, group, activity.tasks().length, activity.neurons());
-    List<Trial> trials = new ArrayList<>();
-    for (int trial = 0; trial < activity.tasks().length; trial++) {
-      trials.add(
-          chosenFolds.test(activity.folds()[trial])
-              ? binnedTrial(activity, trial, activity.trial().apply(trial)).observedOnly(observed.apply(trial))
-              : Trial.empty(activity.tasks()[trial], activity.folds()[trial]));
-    }
+    List<Trial> trials = Parallel.map(activity.tasks().length, trial -> {
+      if (!chosenFolds.test(activity.folds()[trial])) {
+        return Trial.empty(activity.tasks()[trial], activity.folds()[trial]);
+      }
+      float[] ratesHz;
+      double[] observedMs;
+      synchronized (file) {
+        ratesHz = activity.trial().apply(trial);
+        observedMs = observed.apply(trial);
+      }
+      return binnedTrial(activity, trial, ratesHz).observedOnly(observedMs);
+    });
     int rows = activity.trial().apply(0).length / activity.neurons();
     return new SpikeTrains(activity.neurons(), rows * binMs, binMs, trials);
   }
 
   private static Trial binnedTrial(TrialActivity activity, int number, float[] ratesHz) {
+    int[] filled = new int[ratesHz.length];
     int count = 0;
-    for (float rateHz : ratesHz) {
-      count += rateHz != 0 ? 1 : 0;
+    for (int i = 0; i < ratesHz.length; i++) {
+      if (ratesHz[i] != 0) {
+        filled[count++] = i;
+      }
     }
     Trial trial = new Trial(activity.tasks()[number], activity.folds()[number], new double[count], new int[count], new double[count]);
-    int next = 0;
-    for (int i = 0; next < count; i++) {
-      if (ratesHz[i] != 0) {
-        int row = i / activity.neurons();
-        trial.timesMs[next] = (row + 0.5) * (1000 * activity.binS());
-        trial.neurons[next] = i % activity.neurons();
-        trial.counts[next++] = ratesHz[i] * activity.binS();
-      }
+    for (int next = 0; next < count; next++) {
+      int row = filled[next] / activity.neurons();
+      trial.timesMs[next] = (row + 0.5) * (1000 * activity.binS());
+      trial.neurons[next] = filled[next] % activity.neurons();
+      trial.counts[next] = ratesHz[filled[next]] * activity.binS();
     }
     return trial;
   }

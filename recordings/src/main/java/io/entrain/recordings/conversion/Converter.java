@@ -114,12 +114,14 @@ public final class Converter {
     int[] kept = choice.kept();
     AttributeTable neurons = units.select(kept);
     List<Fold> folds = new ArrayList<>();
-    for (int fold = 0; fold < plan.folds() && plan.folds() > 1; fold++) {
-      int heldOut = fold;
-      double[] scales = TraceScales.of(neurons, fold + 1);
-      folds.add(new Fold(tables(kept, each -> each != heldOut, scales), tables(kept, each -> each == heldOut, scales)));
-    }
     SingleTrials trials = new SingleTrials(plan, observation, kept);
+    String checksum = Parallel.beside(() -> {
+      for (int fold = 0; fold < plan.folds() && plan.folds() > 1; fold++) {
+        int heldOut = fold;
+        double[] scales = TraceScales.of(neurons, fold + 1);
+        folds.add(new Fold(tables(kept, each -> each != heldOut, scales), tables(kept, each -> each == heldOut, scales)));
+      }
+    }, trials::checksum);
     int partly = Indices.where(kept, unit -> observed[unit] < 1).length;
     ConvertedRecording result = new ConvertedRecording(
         neurons, plan.table(), TaskKey.names(plan.keys(), settings), timing,
@@ -132,7 +134,7 @@ public final class Converter {
           partly + " units were not observed all the time; their rates, couplings and scores come from the time in which they were"
               + (partly < kept.length ? ". --keep-units \"observed == 1\" leaves them out" : ""));
     }
-    return new Conversion(result, units, choice, plan.times().choice(), Note.findings(notes), trials.checksum());
+    return new Conversion(result, units, choice, plan.times().choice(), Note.findings(notes), checksum);
   }
 
   private Choice choose(AttributeTable units) {
@@ -198,12 +200,7 @@ public final class Converter {
     return Parallel.map(plan.keys().size(), task -> {
       float[] table = new float[Math.multiplyExact(timing.rows(), kept.length)];
       for (int neuron = 0; neuron < kept.length; neuron++) {
-        double[] meanHz = rates[kept[neuron]].ratesHz(task, folds);
-        for (int bin = 0; bin < meanHz.length; bin++) {
-          boolean hasData = bin >= reach - before && bin < reach + timing.rows() + after;
-          meanHz[bin] = hasData ? meanHz[bin] * scales[neuron] : Double.NaN;
-        }
-        double[] smoothHz = smoothing.apply(meanHz);
+        double[] smoothHz = smoothing.apply(rates[kept[neuron]].ratesHz(task, folds, before, after, scales[neuron]));
         for (int row = 0; row < smoothHz.length; row++) {
           table[row * kept.length + neuron] = (float) smoothHz[row];
         }

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.entrain.config.ConfigException;
 import io.entrain.config.UnknownColumnException;
+import io.entrain.engine.parallel.Lazy;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
@@ -206,8 +208,9 @@ public record RecordingSource(
       List<Note> found = new ArrayList<>();
       SessionRows.whyUnused(recording).map(Note::finding).ifPresent(found::add);
       Recording prepared = Preparation.of(recording, settings, found::add);
-      Conversion conversion = Converter.convert(prepared, settings, "", progress);
-      return RecordingIdentity.complete(conversion, provenance(program, settings), settings, found);
+      Lazy<Conversion> conversion = new Lazy<>(() -> Converter.convert(prepared, settings, "", progress));
+      var provenance = Parallel.beside(conversion::get, () -> provenance(program, settings));
+      return RecordingIdentity.complete(conversion.get(), provenance, settings, found);
     } catch (ConfigException e) {
       throw failure("", e);
     }

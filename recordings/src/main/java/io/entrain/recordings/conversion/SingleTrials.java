@@ -2,6 +2,7 @@ package io.entrain.recordings.conversion;
 
 import io.entrain.attributes.Indices;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.ComputedAhead;
 import io.entrain.recordings.ConvertedRecording.Timing;
 import io.entrain.recordings.PartlyObserved;
 import io.entrain.recordings.RecordedActivity;
@@ -48,7 +49,7 @@ final class SingleTrials {
     timing = times.timing();
     trials = Indices.sortedBy(plan.used(), trial -> plan.task()[trial]);
     spikeCounts = new int[trials.length];
-    for (int index = 0; index < trials.length; index++) {
+    for (int index = 0; index < trials.length && times.recording() instanceof SpikeRecording; index++) {
       for (int unit : units) {
         for (double timeS : spikesS(trials[index], unit)) {
           spikeCounts[index]++;
@@ -71,8 +72,8 @@ final class SingleTrials {
     } else {
       int parts = parts(((BinnedRecording) times.recording()).binWidthS(), values);
       activity = new TrialActivity(
-          units.length, timing.binWidthS(), tasks, folds, index -> ratesHz(trials[index], 1), parts,
-          index -> ratesHz(trials[index], parts));
+          units.length, timing.binWidthS(), tasks, folds, new ComputedAhead<>(trials.length, index -> ratesHz(trials[index], 1)), parts,
+          new ComputedAhead<>(trials.length, index -> ratesHz(trials[index], parts)));
     }
     return Optional.of(gaps ? new PartlyObserved(activity, trials.length, index -> observedMs(trials[index])) : activity);
   }
@@ -121,15 +122,23 @@ final class SingleTrials {
   /** The rates in a trial, with each row in this number of parts, {@code [bin * units + unit]}. */
   private float[] ratesHz(int trial, int parts) {
     double widthS = timing.binWidthS() / parts;
+    double fromS = times.fromS(trial);
     double[] counts = new double[timing.rows() * parts];
     float[] rates = new float[counts.length * units.length];
     for (int neuron = 0; neuron < units.length; neuron++) {
-      observation.count(trial, units[neuron], times.fromS(trial), widthS, counts);
-      for (int row = 0; row < counts.length; row++) {
+      observation.count(trial, units[neuron], fromS, widthS, counts);
+      putRates(counts, widthS, rates, neuron);
+    }
+    return rates;
+  }
+
+  /** Most bins are empty, and keep their 0. */
+  private void putRates(double[] counts, double widthS, float[] rates, int neuron) {
+    for (int row = 0; row < counts.length; row++) {
+      if (counts[row] != 0) {
         rates[row * units.length + neuron] = (float) (counts[row] / widthS);
       }
     }
-    return rates;
   }
 
   /** The longest time in a trial in which each unit was observed, as {@link PartlyObserved} stores it. */

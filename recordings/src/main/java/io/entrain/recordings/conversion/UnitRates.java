@@ -44,6 +44,16 @@ final class UnitRates {
       }
     }
 
+    double meanHz(int task, int[] folds, int bin, double binWidthS) {
+      double sum = 0;
+      int count = 0;
+      for (int fold : folds) {
+        sum += spikes[task][fold][bin];
+        count += trials[task][fold][bin];
+      }
+      return sum / (count * binWidthS);
+    }
+
     /** Takes the sums of some bins from others. */
     void copy(Sums source, int from, int bins) {
       for (int task = 0; task < spikes.length; task++) {
@@ -160,21 +170,16 @@ final class UnitRates {
     return rows;
   }
 
-  /** The mean rate of a task in each bin of some folds, Hz; NaN where they have no trials. Bins of the other folds do not count. */
-  double[] ratesHz(int task, int[] folds) {
+  /**
+   * The mean rate of a task in each bin of some folds, Hz, times a factor; NaN where they have no trials. Bins of the other folds do not
+   * count. {@code before} and {@code after}: how many bins beside the window have data.
+   */
+  double[] ratesHz(int task, int[] folds, int before, int after, double factor) {
     Sums sums = folds.length == plan.folds() ? all : apart;
     double[] meanHz = new double[timing.rows() + 2 * reach];
-    int[] trials = new int[meanHz.length];
-    for (int fold : folds) {
-      float[] ownSpikes = sums.spikes[task][fold];
-      int[] ownTrials = sums.trials[task][fold];
-      for (int bin = 0; bin < meanHz.length; bin++) {
-        meanHz[bin] += ownSpikes[bin];
-        trials[bin] += ownTrials[bin];
-      }
-    }
-    for (int bin = 0; bin < meanHz.length; bin++) {
-      meanHz[bin] /= trials[bin] * timing.binWidthS();
+    Arrays.fill(meanHz, Double.NaN);
+    for (int bin = reach - before; bin < reach + timing.rows() + after; bin++) {
+      meanHz[bin] = sums.meanHz(task, folds, bin, timing.binWidthS()) * factor;
     }
     return meanHz;
   }
