@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.Arrays;
 
 /**
  * The meaning of a file with binned activity. Its trials have clocks of their own, which begin at 0, if the table has an axis for them and
@@ -109,24 +110,35 @@ public record BinLayout(BinnedTable table, Axes axes, Values kind, double meanHz
     int binStride = axes.stride(Axes.TIME, table.shape());
     int unitStride = axes.stride(Axes.UNIT, table.shape());
     double[] values = table.values();
-    double least = BinnedRecording.leastError(values);
     float[] counts = new float[values.length];
-    int at = 0;
-    for (int part = 0; part < parts; part++) {
-      for (int bin = 0; bin < bins; bin++) {
-        int first = part * trialStride + bin * binStride;
-        for (int unit = 0; unit < units.rows(); unit++) {
-          double value = values[first + unit * unitStride];
-          if (value < least) {
-            throw new ConfigException(
-                table.name() + " contains " + value + ": numbers of spikes and rates must not be negative. If this is fluorescence, "
-                    + ImagingTraces.DECONVOLVE);
-          }
-          counts[at++] = (float) (value < 0 ? 0 : value * factor);
-        }
-      }
+    int count = units.rows();
+    boolean negative = false;
+    for (int row = 0; row < parts * bins; row++) {
+      negative |= copyRow(values, row / bins * trialStride + row % bins * binStride, unitStride, factor, counts, row * count, count);
+    }
+    if (negative) {
+      double least = BinnedRecording.leastError(values);
+      Arrays.stream(values).filter(value -> value < least).findFirst().ifPresent(value -> {
+        throw new ConfigException(
+            table.name() + " contains " + value + ": numbers of spikes and rates must not be negative. If this is fluorescence, "
+                + ImagingTraces.DECONVOLVE);
+      });
     }
     return counts;
+  }
+
+  /** Copies values times a factor, with 0 for negative ones. Returns whether there were any. */
+  private static boolean copyRow(double[] values, int first, int stride, double factor, float[] counts, int at, int count) {
+    boolean negative = false;
+    for (int i = 0; i < count; i++) {
+      double value = values[first + i * stride];
+      if (value < 0) {
+        negative = true;
+      } else {
+        counts[at + i] = (float) (value * factor);
+      }
+    }
+    return negative;
   }
 
   /** Scales the activity of each unit to a mean number of spikes in a bin. */

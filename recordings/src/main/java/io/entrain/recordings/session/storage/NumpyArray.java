@@ -26,7 +26,7 @@ import java.util.function.IntToDoubleFunction;
  * @param exact by their position, the digits of whole numbers that have more of them than a {@code double}
  */
 public record NumpyArray(Path file, String what, long[] shape, Object elements, Map<Integer, String> exact) {
-  private static final int CHUNK_BYTES = 1 << 16;
+  private static final int CHUNK_BYTES = 1 << 13;
 
   /** Reads a file {@code .npy}. */
   public static NumpyArray read(Path file) {
@@ -66,20 +66,27 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       int count = Math.min(perChunk, length - from);
       ByteBuffer bytes = ByteBuffer.wrap(NumpyHeader.exactly(header.file(), header.what(), in, count * stride))
           .order(bigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
-      IntToDoubleFunction number = number(type, bytes);
-      for (int i = from, at = offset; i < from + count; i++, at += stride) {
-        if (texts.length > 0) {
+      if (texts.length > 0) {
+        for (int i = from, at = offset; i < from + count; i++, at += stride) {
           texts[i] = text(header, type, Arrays.copyOfRange(bytes.array(), at, at + size), bigEndian);
-        } else {
-          numbers[i] = number.applyAsDouble(at);
-          if (whole && Math.abs(numbers[i]) >= 1L << 53) {
-            exact.put(i, type.equals("i8") ? Long.toString(bytes.getLong(at)) : Long.toUnsignedString(bytes.getLong(at)));
-          }
+        }
+        continue;
+      }
+      copy(number(type, bytes), offset, stride, numbers, from, count);
+      for (int i = from, at = offset; whole && i < from + count; i++, at += stride) {
+        if (Math.abs(numbers[i]) >= 1L << 53) {
+          exact.put(i, type.equals("i8") ? Long.toString(bytes.getLong(at)) : Long.toUnsignedString(bytes.getLong(at)));
         }
       }
     }
     double[] ordered = header.fortran() && numbers.length > 0 ? AxisOrder.reverse(numbers, AxisOrder.reversed(header.shape())) : numbers;
     return new NumpyArray(header.file(), header.what(), header.shape(), header.isText(field) ? texts : ordered, exact);
+  }
+
+  private static void copy(IntToDoubleFunction number, int offset, int stride, double[] numbers, int from, int count) {
+    for (int i = 0; i < count; i++) {
+      numbers[from + i] = number.applyAsDouble(offset + i * stride);
+    }
   }
 
   private static String text(NumpyHeader header, String type, byte[] bytes, boolean bigEndian) {
@@ -94,6 +101,7 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
 
   /** Returns the number at a position of some bytes. */
   private static IntToDoubleFunction number(String type, ByteBuffer bytes) {
+    byte[] single = bytes.array();
     return switch (type) {
       case "f8" -> bytes::getDouble;
       case "f4" -> bytes::getFloat;
@@ -104,8 +112,8 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       case "u4" -> at -> Integer.toUnsignedLong(bytes.getInt(at));
       case "i2" -> bytes::getShort;
       case "u2" -> at -> Short.toUnsignedInt(bytes.getShort(at));
-      case "i1" -> bytes::get;
-      default -> at -> Byte.toUnsignedInt(bytes.get(at));
+      case "i1" -> at -> single[at];
+      default -> at -> single[at] & 0xFF;
     };
   }
 
