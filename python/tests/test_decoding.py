@@ -63,25 +63,48 @@ class DecodingTest(unittest.TestCase):
     def setUp(self) -> None:
         warnings.simplefilter("ignore", entrain.EntrainWarning)
 
+    def decode_side(self, x: Any) -> Tuple[Any, Any, float]:
+        """The weights and the constants for some counts, and their balanced accuracy in the held-out trials."""
+        held = np.array(self.recording.trials.fold) == 1
+        rows = np.flatnonzero(~held)[np.argsort(RIGHT[~held], kind="stable")]
+        y = np.eye(2)[RIGHT[rows].astype(int)]
+        weights, constants = ridge(x[rows], y, y @ (1 / y.sum(0)), np.arange(len(rows)) % 5)
+        right = (x @ weights + constants).argmax(1) == RIGHT
+        return weights, constants, (right[held & RIGHT].mean() + right[held & ~RIGHT].mean()) / 2
+
     def test_decodes_classes_as_numpy_does_without_training_again(self) -> None:
         before = {file: file.stat().st_mtime_ns for file in Path("network").glob("ckpt*")}
         network = entrain.fit("network", readout="side", readout_windows=[(0, 0.2), (0.2, 0.4)])
         assert network.readout
         self.assertEqual({file: file.stat().st_mtime_ns for file in Path("network").glob("ckpt*")}, before)
 
-        held = np.array(self.recording.trials.fold) == 1
-        rows = np.flatnonzero(~held)[np.argsort(RIGHT[~held], kind="stable")]
-        x, y = COUNTS[:, 4:].sum(1), np.eye(2)[RIGHT.astype(int)]
-        weights, constants = ridge(x[rows], y[rows], y[rows] @ (1 / y[rows].sum(0)), np.arange(len(rows)) % 5)
+        weights, constants, accuracy = self.decode_side(COUNTS[:, 4:].sum(1))
         np.testing.assert_allclose(stored(network)[0][1], weights, atol=1e-5)
         np.testing.assert_allclose(stored(network)[1][1], constants, atol=1e-4)
-        right = (x @ weights + constants).argmax(1) == RIGHT
         windows = network.readout.windows
-        self.assertAlmostEqual(windows.held_out[1], (right[held & RIGHT].mean() + right[held & ~RIGHT].mean()) / 2)
+        self.assertAlmostEqual(windows.held_out[1], accuracy)
         self.assertGreater(windows.simulated[1], 0.8)
         self.assertLess(windows.held_out[0], 0.5 + 2 * windows.held_out_error[0])
         self.assertIn("inputs tell the network side throughout", " ".join(network.notes))
         self.assertIn("decoded side from the spike counts", network.report().read_text(encoding="utf-8"))
+
+    def test_reads_simulated_trials_and_fits_the_spared_units_again(self) -> None:
+        network = entrain.fit("network", readout="side", readout_windows=(0.2, 0.4))
+        trials = network.simulate(5, seed=1)
+        weights, constants = stored(network)
+        counts = np.zeros((10, UNITS))
+        np.add.at(counts, (trials.trial, trials.neuron), np.abs(trials.times_s - 0.30001) < 0.1)  # a spike has the time when its step ends
+        np.testing.assert_allclose(trials.outputs[:, 0], counts @ weights[0] + constants[0], atol=1e-5)
+
+        effect = network.perturb(10, silence=entrain.by_index([0, 1, 2, 3, 4]), during_s=(0.2, 0.4))
+        assert effect.readout
+        table = effect.readout.effects
+        (row,) = np.flatnonzero((table.route == "spared") & (table.measure == "accuracy"))
+        self.assertAlmostEqual(table.held_out[row], self.decode_side(COUNTS[:, 4:, 5:].sum(1))[2])
+
+        Path("session.h5").rename("moved.h5")
+        self.addCleanup(Path("moved.h5").rename, "session.h5")
+        self.assertRegex(str(network.perturb(2, silence=entrain.by_index([0]))), r"needs\sthe\srecording")
 
     def test_keeps_changes_and_removes_a_readout(self) -> None:
         numbers = entrain.fit("network", readout="reward", readout_kind="numbers", readout_windows=(0.2, 0.4)).readout
@@ -90,7 +113,7 @@ class DecodingTest(unittest.TestCase):
         self.assertGreater(numbers.held_out.value, 0.4)
         self.assertEqual(repr(entrain.fit("network").readout), repr(numbers))
         self.assertIsNone(entrain.fit("network", readout="none").readout)
-        self.assertFalse(Path("network/readout.h5").exists())
+        self.assertFalse(Path("network/readout.h5").exists() or Path("network/outputs.h5").exists())
 
     def test_gives_no_simulated_score_for_a_column_that_the_network_cannot_know(self) -> None:
         network = entrain.fit("network", readout="choice")
@@ -124,6 +147,8 @@ class DecodingTest(unittest.TestCase):
         r2 = 1 - (((x[held] @ weights + constant)[..., 0] - y[held]) ** 2).mean() / y[held].var()
         self.assertAlmostEqual(network.readout.held_out.value, r2, places=4)
         self.assertAlmostEqual(network.readout.simulated.value, r2, delta=0.1)
+        trials = network.simulate(30, seed=1)
+        self.assertAlmostEqual(1 - ((trials.outputs - trials.wanted) ** 2).mean() / np.var(trials.wanted), r2, delta=0.15)
 
 
 if __name__ == "__main__":

@@ -7,7 +7,6 @@ import io.entrain.fit.decoding.DecoderTraining;
 import io.entrain.perturbation.SparedReadouts;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.readout.Readout;
-import io.entrain.training.readout.ReadoutFile;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,30 +16,31 @@ import org.jspecify.annotations.Nullable;
 /** Fits the decoder of a network again without the perturbed units, to the same recorded trials. Thread-safe. */
 final class DecoderRefits implements SparedReadouts {
   private final Readout full;
+  private final Lazy<Optional<RecordingFile>> recording;
   private final Lazy<Optional<RecordedDecoding>> recorded;
   private final Map<BitSet, Optional<Readout>> refits = new HashMap<>();
 
-  private DecoderRefits(Readout full, StoredNetwork network, @Nullable RecordingFile given) {
+  /** {@code given}: where the recording is now; null: where the provenance says. It is read when the first decoder is asked for. */
+  DecoderRefits(Readout full, StoredNetwork network, @Nullable RecordingFile given) {
     this.full = full;
-    int fold = LearnedRecording.heldOutFold(network.provenance()).orElse(0);
-    recorded = new Lazy<>(
-        () -> LearnedRecording.find(network, given)
-            .map(recording -> RecordedDecoding.of(recording, fold, set -> DecoderTraining.of(set, full))));
+    recording = new Lazy<>(() -> LearnedRecording.find(network, given));
+    recorded = new Lazy<>(() -> recording.get().map(file -> {
+      int fold = LearnedRecording.heldOutFold(network.provenance()).orElse(0);
+      return RecordedDecoding.of(file, fold, set -> DecoderTraining.of(set, full));
+    }));
   }
 
-  /** {@code given}: where the recording is now; null: where the provenance says. It is read when the first decoder is asked for. */
-  static SparedReadouts of(StoredNetwork network, @Nullable RecordingFile given) {
-    return ReadoutFile.read(network.directory().files()).map(ReadoutFile::readout).filter(readout -> !readout.isOfTask())
-        .<SparedReadouts>map(readout -> new DecoderRefits(readout, network, given)).orElse(NONE);
+  @Override
+  public String whyNone() {
+    return recording.get().isPresent()
+        ? SparedReadouts.super.whyNone()
+        : "a decoder of the spared units needs the recording, which is missing or has changed; name it with `recording`";
   }
 
   @Override
   public synchronized Optional<Readout> without(BitSet perturbed) {
     int units = full.weights().neurons();
     BitSet omitted = perturbed.get(0, units);
-    if (omitted.isEmpty()) {
-      return Optional.of(full);
-    }
     return omitted.cardinality() == units ? Optional.empty() : refits.computeIfAbsent(omitted, this::refit);
   }
 

@@ -16,7 +16,6 @@ import io.entrain.perturbation.PerturbationResultsFile;
 import io.entrain.perturbation.PerturbationRunner;
 import io.entrain.perturbation.PerturbationTimes;
 import io.entrain.perturbation.Recovery;
-import io.entrain.perturbation.SparedReadouts;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.request.PerturbRequest;
 import io.entrain.result.Document;
@@ -196,11 +195,11 @@ public final class PerturbJob {
     ExperimentConfig config = directory.loaded().experiment();
     Backend backend = backend(directory, trials * (2 + plan.choices.size() * (1L + request.controls)), reporter);
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
+    StoredNetwork network = StoredNetwork.in(directory);
     PerturbationOptions usual = options(request, trials, directory, reporter);
-    PerturbationOptions options = inputs.readout().map(readout -> usual.with(readout, SparedReadouts.NONE)).orElse(usual);
+    PerturbationOptions options = inputs.readout().map(readout -> usual.with(readout, new DecoderRefits(readout.readout(), network, recording))).orElse(usual);
     EffectFiles files = new EffectFiles(request, folderOf(request));
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
-    StoredNetwork network = StoredNetwork.in(directory);
     return HardwareChoice.run(backend, hardware -> {
       List<Effect> effects = new ArrayList<>();
       List<Document> documents = new ArrayList<>();

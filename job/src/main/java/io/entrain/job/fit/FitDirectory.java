@@ -130,7 +130,7 @@ public final class FitDirectory {
     CheckpointStore.requireOwnData(directory);
     check.require(
         directory, ResultFiles.TRAINING, ResultFiles.TEST, ResultFiles.spikes(SpikeFormat.SONATA.fileName()),
-        ResultFiles.COMPARISON, ResultFiles.COMPARISON_NOTES, ResultFiles.FIT, ResultFiles.READOUT);
+        ResultFiles.COMPARISON, ResultFiles.COMPARISON_NOTES, ResultFiles.FIT, ResultFiles.READOUT, ResultFiles.OUTPUTS);
   }
 
   /** Does some work that may draw a seed. If it is refused before the plan has this seed, the file of the seed is removed again. */

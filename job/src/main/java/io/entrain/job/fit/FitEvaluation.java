@@ -95,9 +95,10 @@ record FitEvaluation(
         inputs, FitDocument.of(scored, reporter.warnings()));
     if (!keepsReadout) { // in this order, a readout never lies beside the scores of another one
       ResultFiles.READOUT.removeFrom(directory.path(), List.of());
+      ResultFiles.OUTPUTS.removeFrom(directory.path(), List.of());
     }
     AtomicFile.writeText(file, Json.pretty(Json.of(summary)) + "\n");
-    readout.ifPresent(made -> made.file().write(directory.files()));
+    readout.ifPresent(made -> made.store().run());
     prepared.plan()
         .record(FitPlan.Stage.EVALUATION, true, Map.of("checkpoint_loop", scored.loop(), TRIAL_CHECKSUMS, trialChecksums()), List.of());
     return scored;

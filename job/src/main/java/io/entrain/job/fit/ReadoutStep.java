@@ -25,6 +25,7 @@ import io.entrain.request.FitSpec;
 import io.entrain.result.Words;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.PilotRun;
+import io.entrain.training.TestRunner;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
 import io.entrain.training.checkpoint.RestorePoint;
@@ -34,7 +35,10 @@ import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.SpikeFormat;
+import io.entrain.training.readout.OutputRecorder;
+import io.entrain.training.readout.OutputsFile;
 import io.entrain.training.readout.ReadoutFile;
+import io.entrain.training.readout.ReadoutPlan;
 import io.entrain.training.readout.WantedOutputs;
 import java.nio.FloatBuffer;
 import java.nio.file.Files;
@@ -60,8 +64,8 @@ final class ReadoutStep {
   /** A smaller share of unobserved counts is not mentioned. */
   private static final double MIN_UNOBSERVED_SHARE = 0.005;
 
-  /** The readout, which is not stored yet, and its scores. */
-  record Result(ReadoutFile file, DecodingScore score) {}
+  /** The scores, and the step that stores the readout and its examples. */
+  record Result(DecodingScore score, Runnable store) {}
 
   /** Simulated trials to be scored, and the wanted outputs of all later ones. */
   private record Simulated(List<DecodedTrial> trials, WantedOutputs wanted) {}
@@ -108,14 +112,33 @@ final class ReadoutStep {
     }
     Decoder decoder = reporter.during("fitting the readout", () -> training.fitWithout(new BitSet()));
     Decoder.Scores heldOut = decoder.score(recorded.heldOutTrials());
-    Simulated simulated = method.learnsMeanResponses() ? ofTest() : withSignals(loop);
     List<String> caveat = caveat().stream().toList();
     List<String> notes = new ArrayList<>(caveat);
     notes.addAll(variable.notes());
     notes.addAll(notesOnTrials());
-    return new Result(
-        new ReadoutFile(decoder.readout(heldOut, caveat), simulated.wanted),
-        DecodingScore.of(training, options, heldOut, decoder.score(simulated.trials), notes));
+    JobContext context = reporter.context();
+    int trials = method.learnsMeanResponses() ? OutputRecorder.EXAMPLES : BATCH;
+    return context.onHardware(directory, Math.ceilDiv(trials, directory.files().tasks()), source -> {
+      TestedNetwork network = TestedNetwork.open(source, new RestorePoint.Loop(loop), context.parallelism(), reporter::warn);
+      Simulated simulated = method.learnsMeanResponses() ? ofTest() : withSignals(network);
+      ReadoutFile file = new ReadoutFile(decoder.readout(heldOut, caveat), simulated.wanted);
+      OutputRecorder examples = examples(network, file);
+      return new Result(DecodingScore.of(training, options, heldOut, decoder.score(simulated.trials), notes), () -> {
+        OutputsFile.write(directory.path(), examples, network.experiment(), network.weightsId());
+        file.write(directory.files());
+      });
+    });
+  }
+
+  /** The first trials of a test, which the report shows. */
+  private static OutputRecorder examples(TestedNetwork network, ReadoutFile file) {
+    OutputRecorder recorder = new OutputRecorder(ReadoutPlan.of(file));
+    int tasks = network.experiment().tasks().size();
+    List<TrialBatch.Trial> trials = IntStream.range(0, OutputRecorder.EXAMPLES).mapToObj(i -> new TrialBatch.Trial(i, i % tasks, 0)).toList();
+    network.run(
+        TrialBatch.of(TestRunner.STREAM, false, trials), (_, trial) -> trial.spikes(),
+        (spikes, i) -> recorder.add(network.experiment(), i % tasks, i / tasks, spikes));
+    return recorder;
   }
 
   private boolean followsConditions() {
@@ -186,22 +209,18 @@ final class ReadoutStep {
   }
 
   /** The network gets the signals of the held-out trials, so that both scores have the same wanted outputs. */
-  private Simulated withSignals(int loop) {
+  private Simulated withSignals(TestedNetwork network) {
     int[] all = fold == 0 ? training.rows() : recorded.heldOut().keySet().stream().mapToInt(row -> row).toArray();
     int[] rows = Vectors.select(all, Vectors.evenlySpaced(all.length, MAX_TRIALS_WITH_SIGNALS));
     TrialSignals signals = signals();
-    JobContext context = reporter.context();
-    return context.onHardware(directory, Math.ceilDiv(BATCH, directory.files().tasks()), source -> {
-      TestedNetwork network = TestedNetwork.open(source, new RestorePoint.Loop(loop), context.parallelism(), reporter::warn);
-      List<DecodedTrial> trials = new ArrayList<>();
-      for (int first = 0; first < rows.length; first += BATCH) {
-        reporter.advanced("trials of the readout", first, rows.length);
-        trials.addAll(simulate(network, Arrays.copyOfRange(rows, first, Math.min(rows.length, first + BATCH)), signals));
-      }
-      List<TaskTables> tasks = network.experiment().tasks();
-      return new Simulated(
-          trials, new WantedOutputs(IntStream.range(0, tasks.size()).mapToObj(task -> ofStored(task, tasks.get(task), signals)).toList()));
-    });
+    List<DecodedTrial> trials = new ArrayList<>();
+    for (int first = 0; first < rows.length; first += BATCH) {
+      reporter.advanced("trials of the readout", first, rows.length);
+      trials.addAll(simulate(network, Arrays.copyOfRange(rows, first, Math.min(rows.length, first + BATCH)), signals));
+    }
+    List<TaskTables> tasks = network.experiment().tasks();
+    return new Simulated(
+        trials, new WantedOutputs(IntStream.range(0, tasks.size()).mapToObj(task -> ofStored(task, tasks.get(task), signals)).toList()));
   }
 
   private List<DecodedTrial> simulate(TestedNetwork network, int[] rows, TrialSignals signals) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param inputNames the channels of the inputs that are shown
  * @param neurons those whose spikes are shown, from 0
  * @param trials the number of all trials
- * @param score that of all trials; null if the wanted outputs are not known
+ * @param score that of all trials; null if the wanted outputs are not known, or if a decoder has no trials besides the examples
  */
 public record OutputExamples(
     String name, boolean ofTask, ChoiceRule rule, ReadoutPlan.Inputs inputs, List<String> channels, double[] timesMs, double endMs,
@@ -59,9 +59,10 @@ public record OutputExamples(
     List<String> names = experiment.signalTrials().stream().limit(1).flatMap(own -> own.inputs().code().layout().signals().stream())
         .flatMap(signal -> signal.channels().stream().map(channel -> readout.isOfTask() ? channel : signal.name() + " " + channel))
         .limit(MAX_INPUTS).toList();
+    boolean isScored = readout.isOfTask() || all.trials().size() > examples.size(); // a fit has scored its decoder in many more trials
     return new OutputExamples(
         readout.name(), readout.isOfTask(), readout.choice(), all.plan().inputs(), readout.channels(), readout.timesMs(),
-        experiment.config().time().trainDurationMs(), names, neurons, all.trials().size(), all.score().orElse(null), readout.heldOut(),
+        experiment.config().time().trainDurationMs(), names, neurons, all.trials().size(), all.score().filter(_ -> isScored).orElse(null), readout.heldOut(),
         readout.notes(), examples);
   }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** Reads out simulated trials as they complete, in any order. Thread-safe. A trial that is added again replaces itself. */
 public final class OutputRecorder {
   /** The spikes of so many trials are kept as examples. The tasks take turns. */
-  private static final int EXAMPLES = 12;
+  public static final int EXAMPLES = 12;
 
   private final ReadoutPlan plan;
   private final boolean keepsExamples;
