@@ -88,7 +88,7 @@ class Scan:
     def _shown(self) -> Tuple[Dict[str, List[str]], List[str]]:
         """The cells of the main columns, and the notes below them."""
         table = self.table
-        if self.readout is not None and any(effect.readout and effect.readout._of_task for effect in self.effects):
+        if self._is_of_task():
             return self._shown_of_task()
         labels = [*self._independent_variables(), *self._varying_fits(), "group"]
         columns = {name: [f"{cell:g}" if isinstance(cell, float) else str(cell) for cell in table[name].tolist()] for name in labels}
@@ -102,11 +102,14 @@ class Scan:
             columns["recovery ± s.e. (%)"] = list(map(percent, table.recovery, table.recovery_error))
         return columns, [*notes, "Changes in the network have the 95 % interval of sampling noise.", *recovery_notes(self.warnings)]
 
+    def _is_of_task(self) -> bool:
+        return any(effect.readout and effect.readout._of_task for effect in self.effects)
+
     def _shown_of_task(self) -> Tuple[Dict[str, List[str]], List[str]]:
         """The first row of the findings of each perturbation."""
         columns: Dict[str, List[str]] = {"perturbation": [effect._title() for effect in self.effects]}
         findings = [effect.document.findings for effect in self.effects if effect.document]
-        for column, name in enumerate(max((each.header for each in findings), key=len)):
+        for column, name in enumerate(max(findings, key=lambda each: len(each.header)).header):
             columns[name.lower()] = [(each.rows[0].cells + ["-"])[column] for each in findings]
         return columns, ["The table readout has all measures of the outputs and choices, and table has the rates."]
 
@@ -122,7 +125,8 @@ class Scan:
 
         ``ax``: axes to draw on, one for each group, and perhaps one more for the recovery. ``x``: the column of the ``table`` on the
         horizontal axis; by default the first that varies among the times, the number and the target. ``groups``: those to draw; by default
-        all. For a cross-validation, lines show the mean over folds with its standard error, and pale markers the single fits.
+        all. For a cross-validation, lines show the mean over folds with its standard error, and pale markers the single fits. For a task,
+        it draws the first measure of its ``readout`` instead, unless ``groups`` are given.
         """
         from . import scan_figure
 
@@ -136,6 +140,8 @@ class Scan:
         x = x or variables[0]
         over_folds = "fold" in self.table and x not in ("fold", "seed")
         series = [name for name in [*variables, *([] if over_folds else self._varying_fits())] if not self._follows(name, x)]
+        if groups is None and self.readout is not None and self._is_of_task():
+            return scan_figure.draw_readout(self.readout, x, series, self._common_title(), ax)
         return scan_figure.draw(self.table, x, series, chosen, self.effects[0]._alignment.event, self._common_title(), over_folds, ax)
 
     def _independent_variables(self) -> List[str]:

@@ -5,6 +5,7 @@ from typing import Any, Sequence
 
 import numpy as np
 
+from .errors import EntrainError
 from .figures import RANGE_STYLE, Figure, _axes, _effect_panels, _literal, plt
 from .record import Record
 
@@ -79,6 +80,31 @@ def _means_over_folds(positions: np.ndarray, values: np.ndarray, folds: np.ndarr
         means = [values[here & (folds == fold)].mean() for fold in np.unique(folds[here])]
         points.append((position, np.mean(means), np.std(means, ddof=1) / np.sqrt(len(means)) if len(means) > 1 else np.nan))
     return np.reshape(points, (-1, 3)).T
+
+
+def draw_readout(table: Record, x: str, series: Sequence[str], title: str, ax: Any) -> Figure:
+    """The change of the first measure of a task, beside that from deleting the spikes. A change that is 0 by construction has no point."""
+    if x not in table:
+        raise EntrainError(f"x = {x!r}: must be a column that describes the perturbations")
+    figure, (axis,) = _panels(1, ax)
+    shown = (table.measure == table.measure[0]) & (table.of == table.of[0]) & (table.status == "measured")
+    labels = np.array([", ".join(_label(name, table[name][row]) for name in series) for row in range(len(shown))])
+    numeric = table[x].dtype.kind in "iuf"
+    for number, label in enumerate(dict.fromkeys(labels)):
+        for route, style, remark in ("perturbed", "-", "perturbed"), ("deleted", ":", "spikes only deleted"):
+            own = np.flatnonzero(shown & (labels == label) & (table.route == route))
+            own = own[np.argsort(table[x][own], kind="stable")] if numeric else own
+            if len(own):
+                positions = table[x][own] if numeric else [_literal(str(each)) for each in table[x][own]]
+                axis.errorbar(
+                    positions, table.change[own], table.change_error[own], color=f"C{number}", linestyle=style if numeric else "",
+                    marker="o" if route == "perturbed" else "x", linewidth=1, label=_literal(", ".join(filter(None, [label, remark]))))
+    axis.axhline(0, color="black", linewidth=0.8)
+    measure = f"{table.measure[0]} {table.of[0]}".strip()
+    axis.set(title=_literal(title), xlabel=_literal(_axis_label(x, "the beginning")), ylabel=_literal(f"change of {measure} ± s.e."))
+    if shown.any():
+        axis.legend(fontsize="small")
+    return figure
 
 
 def _panels(count: int, ax: Any) -> "tuple[Figure, np.ndarray]":

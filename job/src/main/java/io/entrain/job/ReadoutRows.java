@@ -84,7 +84,7 @@ public final class ReadoutRows {
         ? "The "
         : "In " + (effect.main() == Route.SPARED ? "a " + decoder + " from the spared units" : "the " + decoder) + ", the ";
     return switch (main.status()) {
-      case AT_CHANCE -> "The effect on the %s is not known: %s is at chance in held-out recorded trials."
+      case AT_CHANCE -> "The effect on the %s is not known: %s is at chance in held-out recorded trials, wherever it could change."
           .formatted(decoder, effect.main() == Route.SPARED ? "without the perturbed units, it" : "it");
       case ZERO_BY_CONSTRUCTION -> subject + "change of the " + name(main)
           + " is zero by construction: no spike that the perturbation can affect is read.";
@@ -209,15 +209,7 @@ public final class ReadoutRows {
   }
 
   private String name(ReadoutChange change) {
-    String of = SafeText.printableWords(change.of(readout));
-    return switch (change.quantity().measure()) {
-      case ACCURACY -> "accuracy";
-      case SHARE -> "share of choice " + of;
-      case SWITCHED -> "share of switched choices";
-      case R2 -> "R\u00b2 of the outputs";
-      case DISTANCE -> "r.m.s. change of outputs";
-      case OUTPUT -> readout.channels().size() == 1 ? "mean output" : "mean of " + of;
-    } + when(readout, change.quantity().decision(), recorded);
+    return change.name(readout) + when(readout, change.quantity().decision(), recorded);
   }
 
   private static String value(Measure measure, double value) {

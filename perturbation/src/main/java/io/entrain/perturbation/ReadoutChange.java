@@ -1,5 +1,6 @@
 package io.entrain.perturbation;
 
+import io.entrain.files.SafeText;
 import io.entrain.perturbation.ReadoutEffect.Route;
 import io.entrain.training.readout.ChoiceRule;
 import io.entrain.training.readout.HeldOutScore;
@@ -38,13 +39,13 @@ public record ReadoutChange(Route route, Quantity quantity, Status status, Estim
     }
   }
 
-  /** Whether the change is a measurement. */
+  /** Whether the change is a measurement, in the order in which these serve as the answer. */
   public enum Status {
     MEASURED,
-    /** No spike that the change can affect counts in the quantity. */
-    ZERO_BY_CONSTRUCTION,
     /** The decoder is no better than chance in held-out recorded trials. */
-    AT_CHANCE
+    AT_CHANCE,
+    /** No spike that the change can affect counts in the quantity. */
+    ZERO_BY_CONSTRUCTION
   }
 
   /** {@code index}: that of the label of a share, or of the channel of an output. All count from 0, or are {@link #ALL}. */
@@ -75,6 +76,19 @@ public record ReadoutChange(Route route, Quantity quantity, Status status, Estim
   /** The label of a share, or the channel of an output; otherwise empty. */
   public String of(Readout readout) {
     return quantity.index == ALL ? "" : (quantity.measure == Measure.SHARE ? readout.labels() : readout.channels()).get(quantity.index);
+  }
+
+  /** What is measured, in words. */
+  public String name(Readout readout) {
+    String of = SafeText.printableWords(of(readout));
+    return switch (quantity.measure) {
+      case ACCURACY -> "accuracy";
+      case SHARE -> "share of choice " + of;
+      case SWITCHED -> "share of switched choices";
+      case R2 -> "R\u00b2 of the outputs";
+      case DISTANCE -> "r.m.s. change of outputs";
+      case OUTPUT -> readout.channels().size() == 1 ? "mean output" : "mean of " + of;
+    };
   }
 
   Row row(Readout readout, Route main) {

@@ -49,7 +49,7 @@ public final class PerturbationFigures {
   public PerturbationFigures(PerturbationResults results, Optional<RecordedTrials> recorded) {
     this.results = results;
     title = results.title(recorded);
-    clock = new TrialClock(recorded, 0, results.bins().edgeMs(results.bins().count()));
+    clock = TrialClock.of(results, recorded);
     x = clock.axis();
     centres = clock.times(results.bins().centresMs());
   }

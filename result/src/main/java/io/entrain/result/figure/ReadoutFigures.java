@@ -59,13 +59,13 @@ public final class ReadoutFigures {
     this.effect = effect;
     readout = effect.alone().readout();
     route = effect.twins().containsKey(effect.main()) ? effect.main() : Route.PERTURBED;
-    clock = new TrialClock(recorded, 0, results.bins().edgeMs(results.bins().count()));
+    clock = TrialClock.of(results, recorded);
     times = clock.times(readout.timesMs());
   }
 
   /** The outputs of the first trials of a test, beside the wanted ones. */
   static Figure ofTest(OutputExamples all, Optional<RecordedTrials> recorded) {
-    TrialClock clock = new TrialClock(recorded, 0, all.endMs());
+    TrialClock clock = new TrialClock(recorded, 0, all.endMs(), all.ofTask());
     double[] times = clock.times(all.timesMs());
     List<Panel> panels = all.examples().stream().limit(MAX_PANELS).map(trial -> {
       List<Series> series = new ArrayList<>();

@@ -8,6 +8,8 @@ import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationChoice.Change;
 import io.entrain.perturbation.PerturbationResults;
 import io.entrain.perturbation.PerturbationTimes;
+import io.entrain.perturbation.ReadoutChange;
+import io.entrain.perturbation.ReadoutEffect;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.result.Axis;
 import io.entrain.result.Colours;
@@ -16,6 +18,7 @@ import io.entrain.result.Grid;
 import io.entrain.result.Panel;
 import io.entrain.result.Series;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,7 @@ public final class ScanFigure {
       panels.add(figure.panel("recovery", "difference between conditions", each -> each.recovery().atEnd()));
     }
     PerturbationResults first = all.getFirst();
+    first.readout().filter(_ -> first.isOfTask()).flatMap(ReadoutEffect::headline).ifPresent(main -> panels.addFirst(figure.outputs(main)));
     String description = first.trials() + " pairs of trials, parameters " + first.parametersDigest();
     List<String> captions = new ArrayList<>(List.of("Effects of scan " + name + " in the network"));
     if (figure.joined) {
@@ -74,7 +78,7 @@ public final class ScanFigure {
   }
 
   private static List<Variable> variables(PerturbationResults first, Optional<RecordedTrials> recorded) {
-    String after = " (s after " + recorded.map(RecordedTrials::event).orElse("the stimulus") + ")";
+    String after = first.isOfTask() ? " (s)" : " (s after " + recorded.map(RecordedTrials::event).orElse("the stimulus") + ")";
     String amount = switch (first.choice().change()) {
       case InputChange.Shift _ -> "shift (ms)";
       case InputChange.Strength _ -> "strength";
@@ -108,6 +112,20 @@ public final class ScanFigure {
     return panel(
         group + remark, "change in the network (Hz)",
         each -> own.apply(each).filter(found -> !found.zeroByConstruction()).map(GroupEffect::changeHz).orElse(Estimate.UNKNOWN));
+  }
+
+  /** The change of the main measure of a task, beside that from deleting the spikes. */
+  private Panel outputs(ReadoutChange main) {
+    Function<ReadoutEffect.Route, Function<PerturbationResults, Estimate>> by = route -> each -> each.readout()
+        .flatMap(effect -> effect.of(route, main.quantity())).filter(change -> change.status() == ReadoutChange.Status.MEASURED)
+        .map(ReadoutChange::change).orElse(Estimate.UNKNOWN);
+    String name = main.name(rows.getFirst().readout().orElseThrow().alone().readout());
+    List<Series> series = new ArrayList<>(panel(name, "", by.apply(ReadoutEffect.Route.PERTURBED)).series());
+    double[] deleted = Estimate.means(rows.stream().map(by.apply(ReadoutEffect.Route.DELETED)).toList());
+    if (Arrays.stream(deleted).anyMatch(Double::isFinite)) {
+      series.add(Series.points("spikes only deleted", Colours.ORANGE, positions, deleted));
+    }
+    return Panel.around(name, x, "change", series);
   }
 
   private Panel panel(String title, String yLabel, Function<PerturbationResults, Estimate> measure) {

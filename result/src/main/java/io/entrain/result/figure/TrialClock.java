@@ -1,5 +1,6 @@
 package io.entrain.result.figure;
 
+import io.entrain.perturbation.PerturbationResults;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.result.Axis;
 import io.entrain.result.Series;
@@ -17,10 +18,19 @@ import java.util.Optional;
  *
  * @param firstMs where the axis begins, ms after the end of the stimulus
  * @param lastMs where it ends
+ * @param ofTask whether the network has learned a task, whose trials have no stimulus and begin at 0
  */
-record TrialClock(Optional<RecordedTrials> recorded, double firstMs, double lastMs) {
-
+record TrialClock(Optional<RecordedTrials> recorded, double firstMs, double lastMs, boolean ofTask) {
   private static final double MS_PER_SECOND = 1000;
+
+  TrialClock(Optional<RecordedTrials> recorded, double firstMs, double lastMs) {
+    this(recorded, firstMs, lastMs, false);
+  }
+
+  /** The part of a trial in which the effects of a perturbation are measured. */
+  static TrialClock of(PerturbationResults results, Optional<RecordedTrials> recorded) {
+    return new TrialClock(recorded, 0, results.bins().edgeMs(results.bins().count()), results.isOfTask());
+  }
 
   /** The part of a trial that has targets. */
   static TrialClock ofTraining(TestResults results) {
@@ -34,7 +44,7 @@ record TrialClock(Optional<RecordedTrials> recorded, double firstMs, double last
   }
 
   Axis axis() {
-    String origin = recorded.map(trials -> "time from " + trials.event()).orElse("time after end of stimulus");
+    String origin = recorded.map(trials -> "time from " + trials.event()).orElse(ofTask ? "time" : "time after end of stimulus");
     return Axis.of(origin + (inSeconds() ? " (s)" : " (ms)"), time(firstMs), time(lastMs));
   }
 
