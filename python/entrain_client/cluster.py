@@ -13,7 +13,7 @@ from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, U
 
 import numpy as np
 
-from . import arguments, command, data, http_download, http_upload, jobs, scan_request, transfer
+from . import arguments, command, data, http_download, http_upload, jobs, new_trials, scan_request, transfer
 from .arguments import Drive
 from .command import EntrainError
 from .document import document_of
@@ -23,7 +23,6 @@ from .messages import folder_for_arguments
 from .options import (
     CrossValidateOptions, EmbedOptions, FileOrData, FitOptions, InitOptions, PerturbOptions, SweepOptions, TestOptions, Time,
     TrainTaskOptions)
-from .outputs import saved as saved_inputs
 from .record import Record
 from .signatures import Unpack, takes
 from .task import saved_task
@@ -282,7 +281,7 @@ class Cluster:
         """
         given = {"ntrials": trials, "neurons": arguments.neurons("neurons", neurons, Path(directory)), "no_plot": True}
         with folder_for_arguments() as folder:
-            passed = saved_inputs({**given, **options, **arguments.sampling(options, Path(directory))}, Path(folder), Path(directory))
+            passed = new_trials.saved({**given, **options, **arguments.sampling(options, Path(directory))}, Path(folder), Path(directory))
             return self._submit(directory, {"job": jobs.of("test", passed)}, priority, nodes, send_as, key)
 
     @takes(PerturbOptions)

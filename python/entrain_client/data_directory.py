@@ -14,7 +14,7 @@ from typing import Any, Dict, Iterable, Iterator, List, Mapping, Optional, Seque
 import h5py
 import numpy as np
 
-from . import alignment, arguments, batches, atomic_file, checkpoints, command, data, outputs, stored
+from . import alignment, arguments, batches, atomic_file, checkpoints, command, data, new_trials, stored
 from .arguments import Drive
 from .checkpoints import Checkpoint
 from .command import EntrainError
@@ -199,7 +199,7 @@ class Experiment:
         sampling = arguments.sampling(options, self._ready())
         given: Mapping[str, object] = {"ntrials": trials, "neurons": chosen, "no_plot": True, **options, **sampling}
         with folder_for_arguments() as folder, command.holding():
-            given = outputs.saved(given, Path(folder), self.directory)
+            given = new_trials.saved(given, Path(folder), self.directory)
             signals = saved_signals(given.get("signals"), Path(folder), self.directory)
             command.run("test", self.directory, *command.options({**given, "signals": signals}))
             return TestResults(Path(options.get("save_in") or self.directory, "test.h5"), alignment.of(self.directory))
@@ -259,9 +259,9 @@ class Experiment:
         directory = self._ready()
         given = {**options, **arguments.sampling({"record": record, "record_every": record_every}, directory)}
         given.update(seed=_given_or_drawn(seed), restore=restore, spikes="all", wanted=wanted, choice_window=choice_window)
-        given = outputs.with_inputs({**given, "inputs": inputs, "signals": signals}, directory)
+        given = new_trials.with_inputs({**given, "inputs": inputs, "signals": signals}, directory)
         signals = given.pop("signals")
-        trials = 20 if trials is None and not outputs.is_task(directory) else trials
+        trials = 20 if trials is None and not new_trials.is_task(directory) else trials
         if given.get("spikes_format") not in (None, "sonata"):
             raise EntrainError("spikes_format: simulate() returns the spikes; test() and perturb() write them in other formats")
         change = dict(silence=silence, drive=drive, cut=cut, during_s=during_s, shift=shift, strength=strength, mix=mix)
@@ -301,7 +301,7 @@ class Experiment:
         directory = self._ready()
         with folder_for_arguments() as folder, command.holding():
             trials = Path(options.get("save_in") or Path(folder, "trials"))
-            given = outputs.saved({**options, "signals": signals, "save_in": trials}, Path(folder), directory)
+            given = new_trials.saved({**options, "signals": signals, "save_in": trials}, Path(folder), directory)
             given["signals"] = saved_signals(given["signals"], Path(folder), directory)
             command.run("test", directory, *command.options(given))
             yield trials

@@ -8,7 +8,7 @@ from typing import Any, Callable, Dict, Iterator, List, Mapping, Optional, Tuple
 import h5py
 import numpy as np
 
-from . import alignment, arguments, command, data, labels, outputs, over_time, saved_tables, signals, wiring
+from . import alignment, arguments, command, data, labels, new_trials, over_time, saved_tables, signals, wiring
 from .errors import EntrainError
 from .forms import Array
 from .messages import folder_for_arguments
@@ -57,7 +57,7 @@ def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict
     options = arguments.perturbation(given, network)
     pattern, table = options.get("drive_pattern"), options.get("perturbations")
     with folder_for_arguments() as folder, command.holding():
-        options = outputs.saved(options, Path(folder), network)
+        options = new_trials.saved(options, Path(folder), network)
         if isinstance(pattern, np.ndarray):
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"
             options["drive_pattern"] = file = Path(folder, f"{name}.npy")
