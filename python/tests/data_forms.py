@@ -6,6 +6,7 @@ Each function draws its values, the order of their labels and axes, and their ma
 import importlib
 import importlib.util
 import io
+import itertools
 from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Sequence
 
 import brian2
@@ -518,6 +519,11 @@ def _task_array(names: str) -> "Callable[[Generator], Groups]":
     return forms
 
 
+def _new_trials(random: Generator) -> Groups:
+    """Without the labels that must agree with a network."""
+    return itertools.islice(_task_array("")(random), 3)
+
+
 def _held_out_trials(random: Generator) -> Groups:
     chosen = random.choice(TRIALS, 2, replace=False)
     mask = np.isin(np.arange(TRIALS), chosen)
@@ -525,18 +531,20 @@ def _held_out_trials(random: Generator) -> Groups:
 
 
 Forms = Callable[[Generator], Groups]
+_WITH_TRIALS = ("test", "simulate", "perturb", "screen", "submit_test", "submit_perturb")
 
 # By the name of the argument, or by those of the call and the argument. A scan has a list in place of some values.
 ARGUMENTS: Dict[str, Forms] = {
     **dict.fromkeys(("convert.bin", "init.bin", "embed.bin", "submit_init.bin", "submit_embed.bin", "record_every"), time),
     **dict.fromkeys(("smooth", "source_bin", "convert.clock_offset"), time),
-    **dict.fromkeys(("window", "during_s"), period),
+    **dict.fromkeys(("window", "during_s", "choice_window"), period),
     **dict.fromkeys(("neurons", "silence", "record", "excitatory", "train_only", "hold_out_neurons"), neurons),
     **dict.fromkeys(("by_id.ids", "by_index.indices"), _numbers_to_mark),
     **dict.fromkeys(("neuron_map", "sigma"), vector), **dict.fromkeys(("targets", "feedforward_rates"), activity),
     **dict.fromkeys(("wiring", "static_wiring"), wiring), **dict.fromkeys(("stimulations", "perturbations"), periods),
     **dict.fromkeys(("set", "parameters"), parameters),
     **{f"{call}.{name}s": _task_array(f"{name}_names") for call in ("train_task", "submit_train_task") for name in ("input", "output")},
+    **{f"{call}.{name}": _new_trials for call in _WITH_TRIALS for name in ("inputs", "wanted")},
     "step": time, "held_out_trials": _held_out_trials,
     "rates": rates, "stimulus": stimulus, "drive": drive, "drive_pattern": drive_pattern, "mix": mix,
     **dict.fromkeys(("shift", "strength"), lambda random: iter([_amount(random, "cue")])),

@@ -310,7 +310,7 @@ class OneWayInTest(unittest.TestCase):
         "size", "iterable", "isscalar"}
     # These modules make arrays of the results of the command, and pass their arguments on to the others.
     OF_RESULTS = {
-        "alignment", "cross_validation", "figures", "intracellular", "prediction", "progress", "pynapple_objects", "record",
+        "alignment", "cross_validation", "figures", "intracellular", "outputs", "prediction", "progress", "pynapple_objects", "record",
         "recorded_trials", "results", "scan", "scan_figure", "screen", "spikes", "synapses", "tables", "trial_prediction", "trial_signals"}
 
     def test_should_convert_arguments_only_in_the_module_data(self) -> None:

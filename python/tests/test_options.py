@@ -52,12 +52,15 @@ SAMPLES = {"record": entrain.by_index([2, 0]), "record_every": 0.002}
 RAMPS = np.linspace(0, 1, 5)[:, None] * [1, -0.5]
 PULSES = np.random.default_rng(1).normal(size=(8, 10, 2))
 TASK = dict(inputs="task.npz", outputs="task.npz", seed=1, neurons=64, batches=5)
+NEW_TRIALS = dict(inputs="new.npz", wanted="new.npz", choice_window="0.02s:0.06s")
+NEW_ARRAYS: Dict[str, Any] = dict(inputs=PULSES[:3, :8], wanted=PULSES[:3, :8], choice_window=(0.02, 0.06))
 CASES = {
     "fit": [Case(None, {**FITS[0].flags, "fold": 2, "format": "svg"}), *FITS[1:], WITH_SIGNALS],
     "cross-validate": [Case(None, {**FITS[0].flags, "seeds": 1}), *FITS[1:]],
     "test": [
         Case("trained", dict(ntrials=3, neurons="2:4", restore=2, seed=7, format="svg"), dict(neurons=[1, 2, 3])),
         Case("trained", dict(spikes="all", spikes_format="npz", mean_rates=True, no_plot=True, record="3,1", record_every="2ms"), SAMPLES),
+        Case("task", dict(NEW_TRIALS, format="svg"), NEW_ARRAYS),
     ],
     "perturb": [
         Case("fitted", dict(silence="1,2", ntrials=3, controls=2, format="svg", **PERIOD), dict(silence=[0, 1], **IN_PYTHON)),
@@ -71,6 +74,7 @@ CASES = {
         Case("fitted", dict(mix="left: 75%, right: 25%", ntrials=2, no_plot=True), dict(mix={"left": 0.75, "right": 0.25})),
         Case("fitted", dict(perturbations="scan.csv", ntrials=2, no_plot=True)),
         Case("fitted", dict(silence="25%", each=True, ntrials=2, format="svg")),
+        Case("task", dict(NEW_TRIALS, silence="25%", controls=1, format="svg"), NEW_ARRAYS),
     ],
     "init": [
         Case("plain", dict(set="K = 4", tasks=2, stimulus_limit=0, excitatory="depth > 16", connect="from.depth != 3")),
@@ -131,6 +135,7 @@ def write_inputs() -> None:
     np.savez("synapses.npz", g=np.pad(0.5 * np.eye(16, 32, k=16), ((0, 84), (0, 68))))
     Path("synapses.csv").write_text("from,to,weight\n" + "".join(f"{neuron % 16 + 1},{neuron + 17},0.5\n" for neuron in range(16)))
     np.savez("task.npz", inputs=PULSES, outputs=PULSES.cumsum(1))
+    np.savez("new.npz", inputs=NEW_ARRAYS["inputs"], wanted=NEW_ARRAYS["wanted"])
     np.save("ramps.npy", RAMPS)
     np.save("ramp.npy", RAMPS[:, :1])
     Path("scan.csv").write_text("name,silence\nfirst,1:2\nsecond,3:4\n")
@@ -191,6 +196,7 @@ class OptionsTest(unittest.TestCase):
         run("init", "trained")
         run("train", "trained", "-n", 3, "--checkpoint-loops", 1)
         run("fit", "fitted", "session.h5", "--seed", 1, "-n", 4)
+        run("train-task", "task", *(f"--{name}={value}" for name, value in TASK.items()), "--choice=largest", "--no-plot")
 
     def test_gives_the_same_results_in_all_ways(self) -> None:
         for kind, cases in CASES.items():

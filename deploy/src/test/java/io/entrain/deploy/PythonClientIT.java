@@ -74,7 +74,7 @@ class PythonClientIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "test_client test_stored test_pulses test_kept_files test_experiment "
+        "test_client test_stored test_pulses test_kept_files test_experiment test_outputs "
             + "test_decoding.DecodingTest.test_decodes_classes_as_numpy_does_without_training_again",
         "test_pooling test_stimulations test_arrays test_cells test_embedding test_signals "
             + "test_side_by_side.OwnResultsTest.test_should_have_every_call_in_the_test_side_by_side"

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
+import io.entrain.job.PerturbJob;
 import io.entrain.job.learning.TrainTaskJob;
+import io.entrain.perturbation.ReadoutEffect;
 import io.entrain.recordings.TrialArray;
+import io.entrain.request.PerturbRequest;
 import io.entrain.request.TrainTaskRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,5 +39,21 @@ class TaskOnGpuIT {
     Path onGpu = train("gpu", new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE).restrictedTo(gpus.backend()));
     assertThat(gpus.used()).containsExactly(0);
     assertThat(onGpu.resolve("task.h5")).hasSameBinaryContentAs(train("cpu", JobContext.local(1, JobListener.NONE)).resolve("task.h5"));
+  }
+
+  @Test
+  void shouldGiveTheEffectOnTheOutputsThatProcessorsGive() {
+    InterpretedGpus gpus = new InterpretedGpus(1 << 30);
+    PerturbRequest request = new PerturbRequest();
+    request.directory = train("task", JobContext.local(1, JobListener.NONE));
+    request.change.silence = "25%";
+    request.trials = 2;
+    JobContext onGpu = new JobContext(1, 1, JobContext.Trainer.LOCAL, JobListener.NONE).restrictedTo(gpus.backend());
+
+    ReadoutEffect effect = PerturbJob.run(request, onGpu).effects().getFirst().results().readout().orElseThrow();
+
+    assertThat(gpus.used()).containsExactly(0);
+    assertThat(effect).usingRecursiveComparison()
+        .isEqualTo(PerturbJob.run(request, JobContext.local(1, JobListener.NONE)).effects().getFirst().results().readout().orElseThrow());
   }
 }
