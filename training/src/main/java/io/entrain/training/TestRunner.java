@@ -203,11 +203,11 @@ public final class TestRunner {
         weights.digest());
   }
 
-  /** Chooses neurons for figures by how well they follow their targets in the first trials of the test. Empty if there are few trials. */
+  /** Chooses neurons for figures by how well they follow their targets in the first trials of the test. None with few trials or signals. */
   private int[] shown(AttributeTable attributes) {
     int tasks = experiment.tasks().size();
     int trials = CHOICE_TRIALS * tasks;
-    if (options.trials() < CHOICE_TRIALS) {
+    if (options.trials() < CHOICE_TRIALS || !experiment.signalTrials().isEmpty()) {
       return new int[0];
     }
     Map<Integer, ConditionSums> sums = network.run(
@@ -222,10 +222,13 @@ public final class TestRunner {
     return ShownNeurons.choose(mean, attributes, config.seed());
   }
 
-  /** The correlations of the neurons whose currents follow their targets all the time. Hidden neurons are not scored. */
+  /**
+   * The correlations of the neurons whose currents follow their targets all the time. Hidden neurons are not scored. With signals, no
+   * neuron is, because the targets of a task are only the mean of those of its trials.
+   */
   private TestCorrelations correlations(int task, ConditionSums sums, Optional<CountCorrelations> counts) {
     TaskTables tables = experiment.tasks().get(task);
-    IntPredicate followers = neuron -> !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);
+    IntPredicate followers = neuron -> tables.signals().isEmpty() && !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);
     return TestCorrelations.of(sums, tables.targets(), followers, counts);
   }
 

@@ -35,7 +35,9 @@ import io.entrain.result.table.PredictedTrialsFile;
 import io.entrain.training.FewTrials;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
+import io.entrain.training.metrics.TestCorrelations;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,6 +165,16 @@ class SignalFitIT {
     assertThat(tiled.evaluation().orElseThrow().comparison()).isEmpty();
     assertThat(Json.of(tiled.document().orElseThrow()).toString()).doesNotContain("R\u00b2", "median", "Fano", "respond sharply");
     assertThat(LearningCurveFile.read(folder.resolve("tiled"))).isNotEmpty().extracting(LoopSummary::validation).containsOnlyNulls();
+  }
+
+  @Test
+  void shouldStoreNoCorrelationsWithMeanTargetsInATest() {
+    TestJob.run(TestRequest.of(folder.resolve("tiled"), 2), JobContext.local(1, JobListener.NONE));
+
+    TestCorrelations stored = TestResultsFile.read(folder.resolve("tiled").resolve(TestResultsFile.NAME)).correlations().getFirst();
+    assertThat(Vectors.defined(stored.singleTrials())).isEmpty();
+    assertThat(Vectors.defined(stored.meanOfTrials())).isEmpty();
+    assertThat(stored.explainedShare()).isNaN();
   }
 
   @Test
