@@ -70,7 +70,6 @@ class SignalReportIT {
   void shouldShowNoMeansOverTrialsAlsoAfterATest() throws IOException, InterruptedException {
     Path fit = study.resolve("fold2-seed1");
     CommandRun.succeed("test", fit, "-n", 4, "--spikes", "all", "--no-plot");
-    CommandRun.succeed("compare", fit, folder.resolve("session.h5"));
 
     try (Browser page = report(fit)) {
       assertThat(page.evaluate("document.getElementById('page').innerText")).doesNotContain("R\u00b2", "explained", "Fano");

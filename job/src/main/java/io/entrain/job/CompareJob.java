@@ -32,6 +32,7 @@ import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.Estimates;
 import io.entrain.fit.rates.EstimatedRates;
 import io.entrain.hdf5.Hdf5File;
+import io.entrain.input.TaskInputs;
 import io.entrain.job.task.ComparisonTasks;
 import io.entrain.job.task.TaskRecording;
 import io.entrain.perturbation.ExpectedRates;
@@ -144,6 +145,7 @@ public final class CompareJob {
   private static Result run(
       CompareRequest request, StoredNetwork network, RecordingFile recording, IntFunction<Estimates> estimates, boolean isScoreOfFit,
       JobContext context) {
+    requireMeanResponses(network);
     return context.run(reporter -> {
       if (request.perturbation == null) {
         reporter.holdResultsIn(request.directory, Objects.requireNonNullElse(request.savedIn, request.directory));
@@ -164,7 +166,7 @@ public final class CompareJob {
     SpikeTrains first = sessions.getFirst().read();
     RecordingValidator.requireCompatible(network, recording, allModel, first, Objects.requireNonNullElse(request.fold, 0))
         .ifPresent(note -> reporter.warn(Warning.Kind.EVENTS, note));
-    warnOfMisleadingMeans();
+    warnOfUnknownObservation();
     Provenance provenance = network.provenance();
     int fold = request.fold == null ? defaultFold(provenance, first) : request.fold;
     boolean heldOut = fold > 0 && isHeldOut(provenance, fold);
@@ -212,13 +214,18 @@ public final class CompareJob {
         files, reporter.warnings());
   }
 
-  private void warnOfMisleadingMeans() {
+  /** Refuses a network whose trials have their own inputs, because its means over trials depend on which of them were simulated. */
+  static void requireMeanResponses(StoredNetwork network) {
     if (!FitMethod.of(network.config()).learnsMeanResponses()) {
-      reporter.warn(
-          Warning.Kind.NOT_COMPARED,
-          "This compares only means over trials that had other signals. The network has learned single trials, so judge it by the bits "
-              + "per spike of its fit.");
+      throw new ConfigException(
+          network.path() + (TaskInputs.areInputsOf(network.config())
+              ? ": the network has learned a task, and no mean responses to compare; 'entrain test' scores its outputs"
+              : ": the network has learned single trials with signals, so means over trials with other signals cannot be compared; "
+                  + "'entrain fit' gives its score in the held-out trials, in bits per spike"));
     }
+  }
+
+  private void warnOfUnknownObservation() {
     if (PartlyObserved.lacksTimes(recording.path())) {
       reporter.warn(
           Warning.Kind.RECORDING,

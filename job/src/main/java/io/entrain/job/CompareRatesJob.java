@@ -36,13 +36,15 @@ public final class CompareRatesJob {
   public static Result run(Path directory, int binMs, JobContext context) {
     return context.run(reporter -> {
       ExperimentDirectory opened = ExperimentDirectory.open(directory);
+      StoredNetwork network = StoredNetwork.in(opened);
+      CompareJob.requireMeanResponses(network);
       List<NeuronTable> rates = opened.files().readRates();
       if (rates.isEmpty()) {
         throw new ConfigException(directory + ": the network has learned no recorded rates; name a recording to compare it with");
       }
       reporter.holdResultsIn(directory);
       reporter.outputs().require(directory, ResultFiles.MEAN_RATES);
-      Path spikes = CompareJob.spikesOfTest(StoredNetwork.in(opened), opened.path(), reporter);
+      Path spikes = CompareJob.spikesOfTest(network, opened.path(), reporter);
       SpikeTrains model = reporter.during("comparing with the recording", () -> SpikeTrains.read(spikes));
       List<MeanRateScore> scores = MeanRateScore.of(
           model, rates, opened.loaded().experiment().time().learnEveryMs(), binMs,

@@ -17,6 +17,7 @@ import io.entrain.fit.glm.SignalFilter;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.signals.SignalScore;
 import io.entrain.job.CompareJob;
+import io.entrain.job.CompareRatesJob;
 import io.entrain.job.EmbedJob;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
@@ -178,6 +179,15 @@ class SignalFitIT {
   }
 
   @Test
+  void shouldRefuseToCompareMeansOverTrials() {
+    JobContext context = JobContext.local(1, JobListener.NONE);
+    Path network = folder.resolve("tiled");
+
+    assertThatThrownBy(() -> CompareJob.run(CompareRequest.of(network, recording), context)).hasMessageContaining("bits per spike");
+    assertThatThrownBy(() -> CompareRatesJob.run(network, CompareRequest.DEFAULT_BIN_MS, context)).hasMessageContaining("bits per spike");
+  }
+
+  @Test
   void shouldRepeatItsResultWithoutSimulating() {
     List<String> phases = new ArrayList<>();
     JobListener listener = new JobListener() {
@@ -229,7 +239,7 @@ class SignalFitIT {
     TestRequest test = TestRequest.of(network, 2);
     test.spikes = "all";
     said.add(TestJob.run(test, context).document());
-    said.add(CompareJob.run(CompareRequest.of(network, recording), context).document());
+    said.add(resultOrAdvice(() -> CompareJob.run(CompareRequest.of(network, recording), context).document()));
     for (String neurons : List.of("25%", "excitatory")) {
       PerturbRequest perturb = populateCommand(new PerturbRequest(), network.toString(), "--silence", neurons, "-n", "2");
       said.add(resultOrAdvice(() -> PerturbJob.run(perturb, context).document()));
