@@ -3,7 +3,7 @@
 import os
 import re
 from pathlib import Path
-from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -98,15 +98,19 @@ def number(name: str, given: Any) -> float:
     return value
 
 
+def _values(name: str, given: Any) -> List[Any]:
+    """The values of an argument, row by row. Times with a unit become texts."""
+    if isinstance(given, (list, tuple)):
+        return list(given)
+    found = data.array(name, given)
+    if found.mask is not None or found.unit not in ("", "s"):
+        raise EntrainError(f"{name}: takes no missing values, and no unit except those of times")
+    return [time(each) if found.unit else each for each in found.values.flat]
+
+
 def pair(name: str, given: Any) -> Tuple[Any, Any]:
     """The two values of an argument. Times with a unit become texts."""
-    if isinstance(given, (list, tuple)):
-        values = list(given)
-    else:
-        found = data.array(name, given)
-        if found.mask is not None or found.unit not in ("", "s"):
-            raise EntrainError(f"{name}: takes no missing values, and no unit except those of times")
-        values = [time(each) if found.unit else each for each in found.values.flat]
+    values = _values(name, given)
     if len(values) != 2:
         raise EntrainError(f"{name}: has {len(values)} values: must have two, such as a beginning and an end, (-0.5, 2)")
     return values[0], values[1]
@@ -209,9 +213,13 @@ def windows(name: str, given: Any) -> Union[str, List[str], None]:
     """One window or several, each as a beginning and an end, or as a text such as ``0s:0.5s``."""
     if given is None or isinstance(given, str):
         return given
-    listed = list(given) if isinstance(given, Iterable) else [given]
-    if any(not isinstance(each, Iterable) or (isinstance(each, str) and ":" not in each) for each in listed):
-        listed = [given]
+    listed = [given]
+    if isinstance(given, (list, tuple)):
+        if all(":" in each if isinstance(each, str) else np.ndim(each) > 0 for each in given):
+            listed = list(given)
+    elif data.array(name, given).values.shape[1:] == (2,):
+        ends = _values(name, given)
+        listed = list(zip(ends[::2], ends[1::2]))
     return [each if isinstance(each, str) else ":".join(str(time(end, name)) for end in pair(name, each)) for each in listed]
 
 

@@ -131,6 +131,13 @@ def period(random: Generator) -> Groups:
     yield Group(tuple(limits), forms, [np.ma.array(limits, mask=[0, 1]), limits * brian2.volt])
 
 
+def windows(random: Generator) -> Groups:
+    yield from period(random)
+    limits = np.sort(random.choice(900, 6, replace=False)).reshape(3, 2) / 1000
+    forms = [limits, list(limits), pynapple.IntervalSet(limits[:, 0], limits[:, 1]), [f"{start}s:{end}s" for start, end in limits]]
+    yield Group([tuple(each) for each in limits], forms, [limits.T, limits * brian2.volt])
+
+
 def neurons(random: Generator) -> Groups:
     chosen = np.sort(random.choice(N, 3, replace=False))
     mask, ids = np.isin(np.arange(N), chosen), IDS[chosen]
@@ -537,7 +544,7 @@ _WITH_TRIALS = ("test", "simulate", "perturb", "screen", "submit_test", "submit_
 ARGUMENTS: Dict[str, Forms] = {
     **dict.fromkeys(("convert.bin", "init.bin", "embed.bin", "submit_init.bin", "submit_embed.bin", "record_every"), time),
     **dict.fromkeys(("smooth", "source_bin", "convert.clock_offset"), time),
-    **dict.fromkeys(("window", "during_s", "choice_window"), period),
+    **dict.fromkeys(("window", "during_s", "choice_window"), period), "readout_windows": windows,
     **dict.fromkeys(("neurons", "silence", "record", "excitatory", "train_only", "hold_out_neurons"), neurons),
     **dict.fromkeys(("by_id.ids", "by_index.indices"), _numbers_to_mark),
     **dict.fromkeys(("neuron_map", "sigma"), vector), **dict.fromkeys(("targets", "feedforward_rates"), activity),

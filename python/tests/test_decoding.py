@@ -89,18 +89,18 @@ class DecodingTest(unittest.TestCase):
         self.assertIn("decoded side from the spike counts", network.report().read_text(encoding="utf-8"))
 
     def test_reads_simulated_trials_and_fits_the_spared_units_again(self) -> None:
-        network = entrain.fit("network", readout="side", readout_windows=(0.2, 0.4))
+        network = entrain.fit("network", readout="side", readout_windows=(0.2, 0.3))
         trials = network.simulate(5, seed=1)
         weights, constants = stored(network)
         counts = np.zeros((10, UNITS))
-        np.add.at(counts, (trials.trial, trials.neuron), np.abs(trials.times_s - 0.30001) < 0.1)  # a spike has the time when its step ends
+        np.add.at(counts, (trials.trial, trials.neuron), np.abs(trials.times_s - 0.25001) < 0.05)  # a spike has the time when its step ends
         np.testing.assert_allclose(trials.outputs[:, 0], counts @ weights[0] + constants[0], atol=1e-5)
 
         effect = network.perturb(10, silence=entrain.by_index([0, 1, 2, 3, 4]), during_s=(0.2, 0.4))
         assert effect.readout
         table = effect.readout.effects
         (row,) = np.flatnonzero((table.route == "spared") & (table.measure == "accuracy"))
-        self.assertAlmostEqual(table.held_out[row], self.decode_side(COUNTS[:, 4:, 5:].sum(1))[2])
+        self.assertAlmostEqual(table.held_out[row], self.decode_side(COUNTS[:, 4:6, 5:].sum(1))[2])
 
         Path("session.h5").rename("moved.h5")
         self.addCleanup(Path("moved.h5").rename, "session.h5")
