@@ -197,7 +197,8 @@ public final class PerturbJob {
     Optional<RecordedTrials> recorded = RecordedTrials.in(path.resolve(ExperimentFiles.RATES));
     StoredNetwork network = StoredNetwork.in(directory);
     PerturbationOptions usual = options(request, trials, directory, reporter);
-    PerturbationOptions options = inputs.readout().map(readout -> usual.with(readout, new DecoderRefits(readout.readout(), network, recording))).orElse(usual);
+    PerturbationOptions options =
+        inputs.readout().map(readout -> usual.with(readout, new DecoderRefits(readout.readout(), network, recording))).orElse(usual);
     EffectFiles files = new EffectFiles(request, folderOf(request));
     AttributeTable neurons = NeuronAttributes.read(path, RecordedUnits.of(config).allNeurons());
     return HardwareChoice.run(backend, hardware -> {

@@ -228,7 +228,8 @@ public final class TestRunner {
    */
   private TestCorrelations correlations(int task, ConditionSums sums, Optional<CountCorrelations> counts) {
     TaskTables tables = experiment.tasks().get(task);
-    IntPredicate followers = neuron -> tables.signals().isEmpty() && !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);
+    IntPredicate followers =
+        neuron -> tables.signals().isEmpty() && !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);
     return TestCorrelations.of(sums, tables.targets(), followers, counts);
   }
 

@@ -134,7 +134,8 @@ final class ReadoutStep {
   private static OutputRecorder examples(TestedNetwork network, ReadoutFile file) {
     OutputRecorder recorder = new OutputRecorder(ReadoutPlan.of(file));
     int tasks = network.experiment().tasks().size();
-    List<TrialBatch.Trial> trials = IntStream.range(0, OutputRecorder.EXAMPLES).mapToObj(i -> new TrialBatch.Trial(i, i % tasks, 0)).toList();
+    List<TrialBatch.Trial> trials =
+        IntStream.range(0, OutputRecorder.EXAMPLES).mapToObj(i -> new TrialBatch.Trial(i, i % tasks, 0)).toList();
     network.run(
         TrialBatch.of(TestRunner.STREAM, false, trials), (_, trial) -> trial.spikes(),
         (spikes, i) -> recorder.add(network.experiment(), i % tasks, i / tasks, spikes));

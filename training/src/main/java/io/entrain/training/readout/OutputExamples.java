@@ -62,7 +62,8 @@ public record OutputExamples(
     boolean isScored = readout.isOfTask() || all.trials().size() > examples.size(); // a fit has scored its decoder in many more trials
     return new OutputExamples(
         readout.name(), readout.isOfTask(), readout.choice(), all.plan().inputs(), readout.channels(), readout.timesMs(),
-        experiment.config().time().trainDurationMs(), names, neurons, all.trials().size(), all.score().filter(_ -> isScored).orElse(null), readout.heldOut(),
+        experiment.config().time().trainDurationMs(), names, neurons, all.trials().size(), all.score().filter(_ -> isScored).orElse(null),
+        readout.heldOut(),
         readout.notes(), examples);
   }
 
