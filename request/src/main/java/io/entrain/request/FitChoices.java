@@ -2,11 +2,9 @@ package io.entrain.request;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.entrain.config.ConfigException;
-import io.entrain.files.SafeText;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.decoding.DecodedVariable;
 import io.entrain.fit.decoding.DecoderChoices;
-import io.entrain.fit.decoding.Period;
 import io.entrain.fit.pulses.PulseParameters;
 import java.util.List;
 import java.util.Optional;
@@ -130,17 +128,9 @@ public sealed class FitChoices extends OptionGroup permits FitSpec {
       }
       return Optional.empty();
     }
-    List<Period> windows = readoutWindows.stream().map(FitChoices::window).toList();
-    return Optional.of(new DecoderChoices(readout, windows, readoutKind == null ? null : DecodedVariable.Kind.ofColumn(readoutKind)));
-  }
-
-  private static Period window(String text) {
-    String place = "`readout_windows` " + SafeText.printable(text) + ": ";
-    String[] ends = text.split(":", -1);
-    if (ends.length != 2) {
-      throw new ConfigException(place + "must be a beginning and an end, such as 0s:0.5s");
-    }
-    return new Period(OptionConverters.Seconds.parse(place, ends[0]), OptionConverters.Seconds.parse(place, ends[1]));
+    return Optional.of(
+        new DecoderChoices(
+            readout, ReadoutWindows.parse(readoutWindows), readoutKind == null ? null : DecodedVariable.Kind.ofColumn(readoutKind)));
   }
 
   final void checkTogether() {
