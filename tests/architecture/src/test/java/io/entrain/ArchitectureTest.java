@@ -234,10 +234,13 @@ final class ArchitectureTest {
       noClasses().that().doNotHaveSimpleName("PseudoPopulation")
           .should().accessTargetWhere(member(TrainingTrials.class, "readWithPredicted"));
 
+  /** The arrays of the excepted packages are no rates by condition: they hold the counts, inputs and outputs of single trials. */
   @ArchTest
   static final ArchRule shouldPassRatesAsTables =
       ArchRuleDefinition.noMembers().that()
-          .areDeclaredInClassesThat(resideInAPackage("io.entrain.fit..").and(resideInAPackage("io.entrain.fit.coupling").negate()))
+          .areDeclaredInClassesThat(
+              resideInAPackage("io.entrain.fit..")
+                  .and(resideInAnyPackage("io.entrain.fit.coupling", "io.entrain.fit.decoding", "io.entrain.fit.teacher").negate()))
           .and().areNotDeclaredIn(RateTable.class).should(ArchConditions.have(flatArrayInSignature()));
 
   /** Below the module fit, only the code that simulates pulses or lays out hidden neurons may ask for them. */

@@ -9,6 +9,7 @@ import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.fit.decoding.CrossValidatedRidge.Sample;
 import io.entrain.fit.decoding.DecodedVariable.Kind;
+import io.entrain.fit.method.FitMethod;
 import io.entrain.recordings.ConvertedRecording.Session;
 import io.entrain.recordings.SignalLayout;
 import io.entrain.recordings.TrialSignals;
@@ -88,7 +89,7 @@ public final class DecoderTraining {
   private static DecodedVariable variable(
       TrainingSet training, DecoderChoices choices, DecoderChoices ofSignal, SpikeTrains trials, int[] rows) {
     Session recording = training.description();
-    Optional<TrialSignals> signals = TrialSignals.areIn(recording) ? Optional.of(training.signals()) : Optional.empty();
+    Optional<TrialSignals> signals = FitMethod.learnsMeanResponsesOf(recording) ? Optional.empty() : Optional.of(training.signals());
     List<String> names = signals.stream().flatMap(all -> all.layout().signals().stream()).map(SignalLayout.Signal::name).toList();
     boolean isColumn = recording.trials().has(choices.name());
     if (names.contains(choices.name())) {
