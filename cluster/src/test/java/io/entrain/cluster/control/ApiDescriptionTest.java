@@ -108,7 +108,7 @@ class ApiDescriptionTest {
   @CsvSource(
       delimiter = '|',
       textBlock = """
-          {"job": {"kind": "shell", "recording": "s.h5"}} | must be one of [cross-validate, embed, fit, init, perturb, sweep, test, train-task]
+          {"job": {"kind": "shell", "recording": "s.h5"}} | one of [cross-validate, embed, fit, init, perturb, sweep, test, train-task]
           {"job": {"kind": "fit", "recording": "s.h5", "plugin": ""}} | plugin: unknown field
           {"job": {"kind": "test", "trials": "2"}}                    | settings.job.trials: has a value of another type
           {"job": {"kind": "test", "save_in": "elsewhere"}}           | settings.job.save_in: unknown field

@@ -57,7 +57,8 @@ record TaskData(TrialArray inputs, TrialArray wanted, List<String> inputNames, L
     if (names.isEmpty()) {
       return IntStream.rangeClosed(1, array.channels()).mapToObj(String::valueOf).toList();
     } else if (names.size() != array.channels() || names.stream().filter(name -> !name.isEmpty()).distinct().count() < names.size()) {
-      throw new ConfigException("`%s`: must be %d different names without commas, one for each channel".formatted(option, array.channels()));
+      throw new ConfigException(
+          "`%s`: must be %d different names without commas, one for each channel".formatted(option, array.channels()));
     }
     return names;
   }

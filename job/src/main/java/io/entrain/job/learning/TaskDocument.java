@@ -65,7 +65,8 @@ final class TaskDocument {
     if (network.accuracy() != null) {
       document.finding("Right choices", accuracy(network), tone, "without recurrence " + accuracy(control));
     }
-    document.finding("Outputs, R\u00b2", Words.number("%.3f", r2), tone, "without recurrence " + Words.number("%.3f", number(control.r2())));
+    document
+        .finding("Outputs, R\u00b2", Words.number("%.3f", r2), tone, "without recurrence " + Words.number("%.3f", number(control.r2())));
     document.finding(
         "Mean rate", Words.format("%.1f Hz", network.rateHz()), Tone.PLAIN, Words.format("without recurrence %.1f Hz", control.rateHz()));
     Warning.notes(warnings).forEach(document::note);

@@ -66,7 +66,9 @@ public record SignalFeatures(
   /** The number of functions of one condition. */
   private int ofCondition() {
     int splines = intervals + 2;
-    return lags != null ? lags.size() : kind == Kind.EVENT || kind == Kind.RECTIFIED ? 1 : columns.size() == 2 ? splines * splines : splines;
+    return lags != null
+        ? lags.size()
+        : kind == Kind.EVENT || kind == Kind.RECTIFIED ? 1 : columns.size() == 2 ? splines * splines : splines;
   }
 
   public int size() {
