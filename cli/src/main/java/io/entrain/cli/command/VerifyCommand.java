@@ -12,6 +12,7 @@ import io.entrain.training.checkpoint.CheckpointLocation;
 import io.entrain.training.checkpoint.ComparisonReport;
 import io.entrain.training.verify.CaseReport;
 import io.entrain.training.verify.CaseVerifier;
+import io.entrain.training.verify.CopiedComparison;
 import io.entrain.training.verify.VerifyOptions;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public final class VerifyCommand extends BaseCommand {
       paramLabel = "CASE.h5|CHECKPOINT",
       description = {
         "Case files, or two checkpoints. Checkpoints are identical if loop, weights and P are the same, bit for bit. Write a checkpoint as",
-        "  DIR         the latest in a data directory,",
+        "  DIR         the latest in a data directory, or the weights that a teacher has given it,",
         "  DIR@LOOP    that of a loop, as my-data@100,",
         "  DIR@best    the best, or",
         "  DIR/ckptLOOP.json  a manifest."
@@ -121,6 +122,12 @@ public final class VerifyCommand extends BaseCommand {
       if (spec().commandLine().getParseResult().hasMatchedOption(option)) {
         throw new ParameterException(spec().commandLine(), option + " is for case files only");
       }
+    }
+    Optional<List<String>> copied = CopiedComparison.differences(checkpoints.getFirst(), checkpoints.getLast());
+    if (copied.isPresent()) {
+      copied.get().forEach(out()::println);
+      out().println(copied.get().isEmpty() ? "identical" : "different");
+      return copied.get().isEmpty();
     }
     ComparisonReport report = CheckpointComparison.compare(checkpoints.getFirst(), checkpoints.getLast());
     Text.of(report).forEach(out()::println);

@@ -24,13 +24,16 @@ import io.entrain.recordings.TrialArray;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.ExportRequest;
 import io.entrain.request.SweepRequest;
+import io.entrain.training.checkpoint.CheckpointLocation;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.TaskTrials;
+import io.entrain.training.verify.CopiedComparison;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -163,11 +166,16 @@ class TrainTaskJobIT {
     TaskOptions options = TaskOptions.defaults().stepMs(20).neurons(64).batches(5).threads(1).seed(1).heldOutTrials(7, 8);
     train(folder.resolve("second"), options);
     Entrain.trainTask(folder.resolve("third"), inputs(STEPS), others, options);
-    assertThat(weights("third")).isEqualTo(weights("second")).isNotEqualTo(weights("first"));
+    assertThat(differences("second", "third")).isEmpty();
+    assertThat(differences("second", "first")).containsExactly("weights: they differ", "readouts: they differ");
   }
 
-  private Object weights(String name) {
-    return Experiment.read(ExperimentDirectory.open(folder.resolve(name))).model().plasticSynapses().weights().array();
+  private List<String> differences(String first, String second) {
+    return CopiedComparison.differences(location(first), location(second)).orElseThrow();
+  }
+
+  private CheckpointLocation location(String name) {
+    return CheckpointLocation.parse(folder.resolve(name).toString()).orElseThrow();
   }
 
   @Test
