@@ -86,9 +86,8 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
   private static final List<Group> GROUPS =
       List.of(
           new Group(
-              "Fit a recording", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
-              CrossValidateRequest.class, PerturbRequest.class, ReportRequest.class),
-          new Group("Learn a task", TrainTaskRequest.class),
+              "Fit a recording or a task", QuickstartCommand.class, InspectRequest.class, ConvertRequest.class, FitRequest.class,
+              CrossValidateRequest.class, TrainTaskRequest.class, PerturbRequest.class, ReportRequest.class),
           new Group(
               "Work step by step", PlanCommand.class, InitRequest.class, TrainCommand.class, TestRequest.class, CompareRequest.class,
               AnalyseRequest.class, EmbedRequest.class, SweepRequest.class, PlotCommand.class, PageCommand.class, RewireRequest.class,

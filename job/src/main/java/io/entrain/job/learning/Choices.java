@@ -5,6 +5,7 @@ import io.entrain.recordings.TrialArray;
 import io.entrain.training.readout.ChoiceRule;
 import java.util.BitSet;
 import java.util.Locale;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class Choices {
 
   /** Each trial must ask for at most one alternative: one sign of the only channel, or the highest value in one of the channels. */
   private static ChoiceRule suggested(TrialArray wanted) {
-    TreeSet<Float> levels = levels(wanted);
+    SortedSet<Float> levels = levels(wanted);
     boolean bySign = wanted.channels() == 1;
     if (levels.size() < 2 || levels.size() > MAX_LEVELS) {
       return ChoiceRule.NONE;
@@ -59,8 +60,8 @@ final class Choices {
   }
 
   /** The different values that are asked, until there are too many. */
-  private static TreeSet<Float> levels(TrialArray wanted) {
-    TreeSet<Float> levels = new TreeSet<>();
+  private static SortedSet<Float> levels(TrialArray wanted) {
+    SortedSet<Float> levels = new TreeSet<>();
     for (int trial = 0; trial < wanted.trials().size() && levels.size() <= MAX_LEVELS; trial++) {
       for (float value : wanted.trials().get(trial)) {
         if (!Float.isNaN(value)) {
