@@ -60,6 +60,7 @@ class ExportCommandIT {
     assertSuccess(CommandRun.of("init", drawn, "--tasks", 2, "--stimulus-limit", 0));
     assertSuccess(CommandRun.of("export", drawn, "--to", "stimulus"));
     assertThat(drawn.resolve("stimulus/X_stim.h5")).hasSameBinaryContentAs(stored.resolve("X_stim.h5"));
+    assertThat(CommandRun.of("export", drawn, "--to", "stimulus").code()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(CommandRun.of("export", drawn, "--to", "stimulus", "--into", stored).code()).isEqualTo(ExitCode.BAD_INPUT);
   }
 

@@ -21,6 +21,7 @@ import io.entrain.training.experiment.StimulusFile;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.readout.ReadoutFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,11 +48,13 @@ public final class ExportJob {
     }
     ExperimentDirectory directory = ExperimentDirectory.open(request.directory);
     Path folder = Objects.requireNonNullElse(request.into, directory.path().resolve(STIMULUS));
-    reporter.outputs().advising("give another folder with `into`").require(folder, ExportedFiles.STIMULUS);
-    Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
-    reporter.hold(List.of(HeldResults.Name.of(folder)));
-    Directories.create(folder);
     Path file = folder.resolve(ExperimentFiles.STIMULUS);
+    reporter.hold(List.of(HeldResults.Name.of(folder)));
+    if (Files.exists(file)) {
+      throw new ConfigException(file + ": exists already, and may have been edited; delete it, or give another folder with `into`");
+    }
+    Experiment experiment = reporter.during("reading the network", () -> Experiment.read(directory));
+    Directories.create(folder);
     StimulusFile.writeValues(directory.files(), experiment.tasks().stream().map(TaskTables::stimulus).toList(), file);
     return new Result(file, List.of(file), reporter.warnings());
   }

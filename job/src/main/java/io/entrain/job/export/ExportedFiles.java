@@ -5,7 +5,6 @@ import static io.entrain.training.output.FileKind.json;
 import static io.entrain.training.output.FileKind.unchanged;
 
 import io.entrain.config.loading.ConfigLoader;
-import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
 import io.entrain.training.output.FileKind;
 import io.entrain.training.output.ResultFiles;
@@ -17,11 +16,6 @@ import java.util.List;
  * its versions. Add one whenever a script changes.
  */
 public final class ExportedFiles {
-  /** The stimulus alone. The file of this name in a data directory belongs to its network, and is not replaced. */
-  public static final ResultFiles STIMULUS = ResultFiles.of(
-      ExperimentFiles.STIMULUS,
-      file -> FileKind.hdf5("X_stim").includes(file) && !Files.exists(file.resolveSibling(ConfigLoader.FILE_NAME)));
-
   private static final FileKind SIMULATION = unchanged("27451e7d376f20df", "2922fa85cd747b97");
 
   private ExportedFiles() {}
