@@ -86,7 +86,7 @@ def saved_task(
     folder: Path, inputs: Any, outputs: Any, options: Mapping[str, Any], step: Optional[Time], held_out_trials: Optional[Iterable[Any]]
 ) -> Dict[str, Any]:
     """The options of the command, with a file in the folder for each array."""
-    passed = {**options, "step": arguments.time(step, "step")}
+    passed: Dict[str, Any] = {**options, "step": arguments.time(step, "step")}
     step_s = arguments.seconds(passed["step"])
     for name, given in (("inputs", inputs), ("outputs", outputs)):
         passed[name], names, own_s = task_arrays.described(name, given, folder)

@@ -156,6 +156,12 @@ class PythonClientIT {
 
   @Test
   @Tag("slow")
+  void shouldTrainATask() throws IOException, InterruptedException {
+    assertThat(run(QUICK_START, python, TESTS.resolve("test_task.py").toString())).endsWith("OK\n");
+  }
+
+  @Test
+  @Tag("slow")
   void shouldKnowUnitsByTheirIds() throws IOException, InterruptedException {
     assertThat(run(QUICK_START, Interpreter.withTools(), TESTS.resolve("test_units.py").toString())).endsWith("OK\n");
   }

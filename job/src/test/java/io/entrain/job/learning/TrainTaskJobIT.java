@@ -180,7 +180,8 @@ class TrainTaskJobIT {
 
   @Test
   void shouldWarnIfTheTaskIsNotLearned() {
-    assertThat(train(folder, tiny().seed(1).heldOut(20)).warnings()).extracting(Warning::kind).containsExactly(Warning.Kind.UNSOLVED_TASK);
+    TaskResult withoutPulses = Entrain.trainTask(folder, new float[TRIALS][STEPS][1], wanted(), tiny().seed(1).heldOut(20));
+    assertThat(withoutPulses.warnings()).extracting(Warning::kind).containsExactly(Warning.Kind.UNSOLVED_TASK);
   }
 
   private void assertRefused(float[][][] inputs, float[][][] wanted, TaskOptions options, String message) {
