@@ -11,7 +11,6 @@ import io.entrain.result.Table.Tone;
 import io.entrain.result.Words;
 import io.entrain.training.readout.HeldOutScore;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the result of a fit or of a cross-validation says about its readout. */
@@ -45,15 +44,20 @@ record ReadoutFindings(DecodingScore readout) {
   }
 
   private void addDifference(Document document, int sign, String comparative) {
-    Predicate<Window> differs = window -> window.simulated() instanceof Score simulated && window.heldOut() instanceof Score heldOut
-        && sign * (simulated.value() - heldOut.value()) > MIN_ERRORS
-            * Math.sqrt(simulated.error() * simulated.error() + heldOut.error() * heldOut.error());
-    List<Window> windows = readout.windows().stream().filter(differs).toList();
-    if (!windows.isEmpty() || differs.test(new Window(0, 0, readout.heldOut(), readout.simulated()))) {
+    List<Window> windows = readout.windows().stream().filter(window -> differs(window.simulated(), window.heldOut(), sign)).toList();
+    if (!windows.isEmpty() || differs(readout.simulated(), readout.heldOut(), sign)) {
       document.note(
           "Simulated trials are " + comparative + " to decode than held-out recorded ones"
               + (windows.isEmpty() ? "." : " from " + periods(windows) + "."));
     }
+  }
+
+  private static boolean differs(@Nullable Score simulated, @Nullable Score heldOut, int sign) {
+    if (simulated == null || heldOut == null) {
+      return false;
+    }
+    double error = Math.sqrt(simulated.error() * simulated.error() + heldOut.error() * heldOut.error());
+    return sign * (simulated.value() - heldOut.value()) > MIN_ERRORS * error;
   }
 
   private void addTable(Table table) {
