@@ -101,7 +101,7 @@ def draw_readout(table: Record, x: str, series: Sequence[str], title: str, ax: A
                     marker="o" if route == "perturbed" else "x", linewidth=1, label=_literal(", ".join(filter(None, [label, remark]))))
     axis.axhline(0, color="black", linewidth=0.8)
     measure = f"{table.measure[0]} {table.of[0]}".strip()
-    axis.set(title=_literal(title), xlabel=_literal(_axis_label(x, "the beginning")), ylabel=_literal(f"change of {measure} ± s.e."))
+    axis.set(title=_literal(title), xlabel=_literal(_axis_label(x, "")), ylabel=_literal(f"change of {measure} ± s.e."))
     if shown.any():
         axis.legend(fontsize="small")
     return figure
@@ -127,7 +127,8 @@ def _label(column: str, value: Any) -> str:
 
 
 def _axis_label(column: str, event: str) -> str:
+    unit = f"s after {event}" if event else "s"
     return {
-        "from_s": f"beginning (s after {event})", "to_s": f"end (s after {event})", "current": "current (threshold)",
+        "from_s": f"beginning ({unit})", "to_s": f"end ({unit})", "current": "current (threshold)",
         "shift_ms": "shift (ms)", "target": "",
     }.get(column, column)

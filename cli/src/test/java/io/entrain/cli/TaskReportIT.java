@@ -46,7 +46,8 @@ class TaskReportIT {
   @Test
   void shouldDrawTheInputsSpikesAndOutputsOfTheTrialThatTheReaderChooses() throws IOException, InterruptedException {
     Outputs outputs = network.test(TestOptions.eachInput()).outputs().orElseThrow();
-    assertThat(network.lastTest().outputs().orElseThrow()).usingRecursiveComparison().isEqualTo(outputs);
+    assertThat(network.lastTest().outputs().orElseThrow()).usingRecursiveComparison().withComparatorForType(Float::compare, Float.class)
+        .isEqualTo(outputs);
     String picture = "[...document.querySelectorAll('#readout canvas')].at(-1).toDataURL()";
     try (Browser page = report()) {
       String first = page.await(picture);

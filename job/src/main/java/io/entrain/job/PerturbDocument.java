@@ -105,6 +105,7 @@ final class PerturbDocument {
     Document document = Document.of(answer, subject(effect), EffectRows.header("GROUP"));
     EffectRows rows = new EffectRows(document);
     verdicts.forEach(each -> EffectRows.add(document.findings(), group(each), each, word(each) + " " + rows.footnote(each)));
+    decoder.ifPresent(each -> each.addDecoderTo(document));
     recovery(effect).ifPresent(text -> document.note("Recovery in the network: " + text));
     if (!effect.sessions().isEmpty()) {
       document.note(
@@ -121,7 +122,6 @@ final class PerturbDocument {
         "Changes are in Hz. That in the network has the 95 %% interval of the sampling noise of %d pairs of trials of each condition."
             .formatted(results.trials()));
     perturbedNeurons(effect).ifPresent(about::say);
-    decoder.ifPresent(each -> each.addDecoderTo(document));
     addSessions(effect, document);
     return document;
   }

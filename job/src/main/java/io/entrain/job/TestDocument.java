@@ -93,7 +93,9 @@ final class TestDocument {
         double heldOut = readout.heldOut().get(row).score();
         document.finding(
             "Decoded " + SafeText.printableWords(readout.name()),
-            chooses ? Words.wholePercent(score.accuracies().get(row).share()) + " right" : "R\u00b2 = " + Words.number("%.2f", score.r2()),
+            chooses
+                ? Words.wholePercent(score.accuracies().get(row).share(), score.accuracies().get(row).error()) + " right"
+                : "R\u00b2 = " + Words.number("%.2f", score.r2()),
             Tone.PLAIN,
             (chooses ? Words.wholePercent(heldOut) : Words.number("%.2f", heldOut)) + " in held-out trials"
                 + (chooses ? "," + ReadoutRows.when(readout, row, result.results().overview().recorded()) : ""));

@@ -87,7 +87,7 @@ public record ReadoutChange(Route route, Quantity quantity, Status status, Estim
       case SWITCHED -> "share of switched choices";
       case R2 -> "R\u00b2 of the outputs";
       case DISTANCE -> "r.m.s. change of outputs";
-      case OUTPUT -> readout.channels().size() == 1 ? "mean output" : "mean of " + of;
+      case OUTPUT -> readout.channels().size() == 1 ? "mean output" : "mean of output " + of;
     };
   }
 

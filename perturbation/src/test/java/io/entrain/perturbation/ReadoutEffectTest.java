@@ -140,7 +140,8 @@ class ReadoutEffectTest {
     assertThat(one.twins()).containsOnlyKeys(Route.PERTURBED);
     assertThat(effect(task, SparedReadouts.NONE, drive, 0, 200, 3).changes()).isEqualTo(one.changes());
     ReadoutEffect.Twins twins = one.twins().get(Route.PERTURBED);
-    double[] differences = Vectors.of(3, trial -> twins.changed().trials().get(trial).means()[1] - twins.alone().trials().get(trial).means()[1]);
+    double[] differences =
+        Vectors.of(3, trial -> twins.changed().trials().get(trial).means()[1] - twins.alone().trials().get(trial).means()[1]);
     assertThat(one.changes().getLast().change().mean()).isPositive().isCloseTo(Vectors.sum(differences) / 3, within(1e-6));
   }
 }

@@ -157,7 +157,7 @@ public final class ReadoutFigures {
       for (int channel = 0; channel < channels; channel++) {
         List<Series> series = courses(new int[] {trial}, channel);
         addWanted(Colours.DARK_GREY, times, column(all.wanted(all.trials().get(trial)), channel), series);
-        String name = readout.channels().size() == 1 ? "" : ", " + Axis.shortened(readout.channels()).get(channel);
+        String name = readout.channels().size() == 1 ? "" : ", output " + Axis.shortened(readout.channels()).get(channel);
         Trial own = all.trials().get(trial);
         String title = clock.withCondition("trial " + (own.number() + 1) + name, own.task(), results.tasks().size());
         panels.add(Panel.around(title, clock.axis(), "output", shaded(series)));
