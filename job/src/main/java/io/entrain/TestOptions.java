@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a test. Begin with {@link #trials} or {@link #eachInput}; the other methods change these options and return them. By default, the
- * {@linkplain Entrain default checkpoint} is tested, and the first {@code example_neurons} neurons and some that figures show are recorded.
+ * Options of a test. Begin with {@link #trials} or {@link #eachInput}; the other methods change these options and return them. By
+ * default, the {@linkplain Entrain default checkpoint} is tested, and the first {@code example_neurons} neurons and some that figures show
+ * are recorded.
  */
 public final class TestOptions {
   private final TestRequest request = new TestRequest();

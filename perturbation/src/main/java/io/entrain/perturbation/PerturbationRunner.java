@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -116,7 +115,7 @@ public final class PerturbationRunner {
   private void runGroup(List<PlannedPerturbation> group, BiConsumer<PerturbationResults, Runnable> results) {
     List<Steps> periods = group.stream().map(Steps::of).distinct().toList();
     List<Reference> references = new ArrayList<>();
-    Map<PlannedPerturbation, ReadoutMeasurement> readouts = new IdentityHashMap<>();
+    Map<PerturbationChoice, ReadoutMeasurement> readouts = new HashMap<>();
     TrialSet.Observer ofAlone = planReadouts(group, readouts);
     List<TrialSet> pending =
         new ArrayList<>(Reference.sets(network, periods.stream().map(this::binsOf).toList(), ofAlone, references::add));
@@ -133,7 +132,7 @@ public final class PerturbationRunner {
     for (PlannedPerturbation perturbation : group) {
       Supplier<Reference> reference = () -> references.get(periods.indexOf(Steps.of(perturbation)));
       int synapses = perturbation.cut().map(cutSynapses::get).orElse(0);
-      Measurement measurement = new Measurement(network, perturbation, reference, synapses, readouts.get(perturbation));
+      Measurement measurement = new Measurement(network, perturbation, reference, synapses, readouts.get(perturbation.choice()));
       if (perturbation.cut().isPresent() || options.spikes() != null || intracellular != null) {
         completePending.run();
         runAlone(perturbation, measurement, results);
@@ -145,13 +144,13 @@ public final class PerturbationRunner {
   }
 
   /** Adds the measurement of each perturbation if the network has a readout, and returns what takes their unperturbed trials. */
-  private TrialSet.Observer planReadouts(List<PlannedPerturbation> group, Map<PlannedPerturbation, ReadoutMeasurement> readouts) {
+  private TrialSet.Observer planReadouts(List<PlannedPerturbation> group, Map<PerturbationChoice, ReadoutMeasurement> readouts) {
     ReadoutPlan plan = options.readout();
     if (plan == null) {
       return TrialSet.Observer.NONE;
     }
     OutputRecorder alone = new OutputRecorder(plan, false);
-    group.forEach(perturbation -> readouts.put(perturbation, new ReadoutMeasurement(network, perturbation, plan, alone)));
+    group.forEach(perturbation -> readouts.put(perturbation.choice(), new ReadoutMeasurement(network, perturbation, plan, alone)));
     List<ReadoutMeasurement> all = List.copyOf(readouts.values());
     return (task, trial, spikes) -> {
       alone.add(network.experiment(), task, trial, spikes);
