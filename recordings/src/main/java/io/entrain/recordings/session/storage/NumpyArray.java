@@ -64,15 +64,15 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
     int perChunk = CHUNK_BYTES / (stride + 1) + 1;
     for (int from = 0; from < length; from += perChunk) {
       int count = Math.min(perChunk, length - from);
-      ByteBuffer bytes = ByteBuffer.wrap(NumpyHeader.exactly(header.file(), header.what(), in, count * stride))
-          .order(bigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
+      byte[] chunk = NumpyHeader.exactly(header.file(), header.what(), in, count * stride);
+      ByteBuffer bytes = ByteBuffer.wrap(chunk).order(bigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
       if (texts.length > 0) {
         for (int i = from, at = offset; i < from + count; i++, at += stride) {
-          texts[i] = text(header, type, Arrays.copyOfRange(bytes.array(), at, at + size), bigEndian);
+          texts[i] = text(header, type, Arrays.copyOfRange(chunk, at, at + size), bigEndian);
         }
         continue;
       }
-      copy(number(type, bytes), offset, stride, numbers, from, count);
+      copy(number(type, bytes, chunk), offset, stride, numbers, from, count);
       for (int i = from, at = offset; whole && i < from + count; i++, at += stride) {
         if (Math.abs(numbers[i]) >= 1L << 53) {
           exact.put(i, type.equals("i8") ? Long.toString(bytes.getLong(at)) : Long.toUnsignedString(bytes.getLong(at)));
@@ -99,9 +99,8 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
     }
   }
 
-  /** Returns the number at a position of some bytes. */
-  private static IntToDoubleFunction number(String type, ByteBuffer bytes) {
-    byte[] single = bytes.array();
+  /** Returns the number at a position of some bytes. Single bytes are read faster from their array, {@code chunk}. */
+  private static IntToDoubleFunction number(String type, ByteBuffer bytes, byte[] chunk) {
     return switch (type) {
       case "f8" -> bytes::getDouble;
       case "f4" -> bytes::getFloat;
@@ -112,8 +111,8 @@ public record NumpyArray(Path file, String what, long[] shape, Object elements, 
       case "u4" -> at -> Integer.toUnsignedLong(bytes.getInt(at));
       case "i2" -> bytes::getShort;
       case "u2" -> at -> Short.toUnsignedInt(bytes.getShort(at));
-      case "i1" -> at -> single[at];
-      default -> at -> single[at] & 0xFF;
+      case "i1" -> at -> chunk[at];
+      default -> at -> chunk[at] & 0xFF;
     };
   }
 
