@@ -8,7 +8,6 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.recordings.conversion.Choice;
 import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;

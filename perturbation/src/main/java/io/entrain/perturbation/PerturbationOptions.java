@@ -1,7 +1,6 @@
 package io.entrain.perturbation;
 
 import io.entrain.config.ConfigException;
-import io.entrain.recordings.conversion.Choice;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;

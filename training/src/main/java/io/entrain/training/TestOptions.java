@@ -1,6 +1,5 @@
 package io.entrain.training;
 
-import io.entrain.recordings.conversion.Choice;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.SpikeFormat;
