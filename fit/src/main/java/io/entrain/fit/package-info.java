@@ -38,8 +38,8 @@
  * {@link io.entrain.fit.pulses.PulseStart} fits all weights to all targets by ridge regression.
  *
  * <p>A recording with <b>signals</b> has its own methods, which leave out couplings, trial currents and pilot runs.
- * {@link io.entrain.fit.glm.SignalModel} gives the rates of each trial, and {@link io.entrain.fit.signals.SignalStart} the targets and the
- * weights.
+ * {@link io.entrain.fit.glm.SignalModel} gives the rates of each trial. With tiled inputs, {@link io.entrain.fit.signals.SignalStart} makes
+ * targets and weights of them. With pulses, {@link io.entrain.fit.signals.SignalTeacher} copies the weights of a rate network.
  *
  * <p>A <b>readout</b> does not change the network. {@link io.entrain.fit.decoding.DecoderTraining} fits it to the training trials.
  *

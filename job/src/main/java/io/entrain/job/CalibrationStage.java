@@ -187,7 +187,7 @@ public final class CalibrationStage {
   public void run(
       FitDesign design, @Nullable CouplingFallback fallback, Optional<RecordedVariability> variability,
       Supplier<Optional<Estimates>> estimates, Consumer<Map<String, Object>> decisions) {
-    Optional<Experiment> complete = FitMethod.of(config()).withoutCalibration(this::readDraft, estimates, reporter);
+    Optional<Experiment> complete = FitMethod.of(config()).withoutCalibration(this::readDraft, estimates, overrides, reporter);
     if (complete.isPresent()) {
       write(new Calibration.Result(complete.get(), 0), true, _ -> {});
       return;

@@ -107,6 +107,9 @@ public final class InitJob {
   public static Result run(InitRequest request, JobContext context) {
     request.check();
     CopiedNetwork.refuseTask(request.directory, "init");
+    if (CopiedNetwork.isIn(request.directory) && Files.exists(request.directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
+      throw new ConfigException(request.directory + ": has a fitted network, whose weights 'init' would replace; use a new directory");
+    }
     GivenSettings.requireNoCopy(request.directory);
     return context.run(reporter -> {
       InitJob job = new InitJob(request, reporter);

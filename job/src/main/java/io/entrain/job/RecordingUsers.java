@@ -13,6 +13,7 @@ import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.CopiedNetwork;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ public final class RecordingUsers {
     try {
       Provenance.Recording learned = ProvenanceFile.stored(network).isEmpty() ? null : ProvenanceFile.read(network).recording();
       return learned != null && real(learned.file()).equals(real(recording.path()))
-          && new CheckpointStore(network, "").highestLoop().isPresent() && LearnedRecording.isSame(StoredNetwork.in(network), recording);
+          && (new CheckpointStore(network, "").highestLoop().isPresent() || CopiedNetwork.isIn(network))
+          && LearnedRecording.isSame(StoredNetwork.in(network), recording);
     } catch (DataFileException | ConfigException _) {
       return false; // it cannot be read, or is no data directory
     }

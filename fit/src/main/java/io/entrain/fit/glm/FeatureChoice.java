@@ -70,6 +70,15 @@ final class FeatureChoice {
     return new SignalCode(layout, choice.features);
   }
 
+  /** Whether these are the coarse tuning curves for the present value of a time series, which all conditions share. */
+  static boolean isCoarseTuning(SignalFeatures features) {
+    return features.kind() == Kind.VALUE && features.intervals() == COARSE && features.aheadS() == 0 && features.conditions() == 1;
+  }
+
+  static boolean isFineTuning(SignalFeatures features) {
+    return features.kind() == Kind.VALUE && features.intervals() > COARSE;
+  }
+
   private void addTime() {
     int fine = Math.min(MAX_FINE_INTERVALS, (int) Math.ceil(layout.timing().rows() / FINE_BINS));
     int affordable = Math.max(1, MAX_TIME_FEATURES / conditions - 2);

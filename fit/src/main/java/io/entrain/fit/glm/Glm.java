@@ -50,6 +50,9 @@ final class Glm {
   /** Whether each signal has copies that are read ahead. */
   final boolean[] ahead;
 
+  /** Whether the fine tuning curves of the time series add to what the signals explain. */
+  final Lazy<Boolean> needsFineTuning;
+
   /** The sum of squares of the standardised counts that is explained in cross-validation. */
   final double explained;
 
@@ -69,6 +72,10 @@ final class Glm {
     if (code.features().stream().anyMatch(each -> each.aheadS() > 0)) {
       chooseAhead(search, penalties);
     }
+    needsFineTuning = new Lazy<>(
+        () -> code.features().stream().anyMatch(FeatureChoice::isFineTuning)
+            && lostWithout(search, penalties, FeatureChoice::isFineTuning)
+                > MIN_SHARE * lostWithout(search, penalties, each -> each.signal() >= 0));
     featurePenalties = search.ofFeatures(without(penalties, this::isLeftOut));
     weights = new Lazy<>(() -> sessions.stream().map(this::solve).toList());
   }
@@ -79,11 +86,15 @@ final class Glm {
   }
 
   private void chooseAhead(PenaltySearch search, double[] penalties) {
-    double bySignals = explained - search.validate(without(penalties, each -> each.signal() >= 0)).explained();
+    double bySignals = lostWithout(search, penalties, each -> each.signal() >= 0);
     code.features().stream().filter(each -> each.aheadS() > 0).mapToInt(SignalFeatures::signal).distinct().forEach(signal -> {
-      double added = explained - search.validate(without(penalties, each -> each.signal() == signal && each.aheadS() > 0)).explained();
+      double added = lostWithout(search, penalties, each -> each.signal() == signal && each.aheadS() > 0);
       ahead[signal] = bySignals > MIN_SHARE * Math.abs(explained) && added > MIN_SHARE * bySignals;
     });
+  }
+
+  private double lostWithout(PenaltySearch search, double[] penalties, Predicate<SignalFeatures> excluded) {
+    return explained - search.validate(without(penalties, excluded)).explained();
   }
 
   private double[] without(double[] penalties, Predicate<SignalFeatures> excluded) {
@@ -128,7 +139,12 @@ final class Glm {
     Term nats = (count, expected, mean) -> (count == 0 ? 0 : count * StrictMath.log(expected / mean)) - expected + mean;
     return IntStream.range(0, sessions.size()).boxed()
         .flatMap(session -> sessions.get(session).blocks.stream().flatMap(block -> byTile(session, block, nats).stream()))
-        .mapToDouble(Vectors::sum).sum() - sessions.stream().mapToDouble(this::effectiveWeights).sum();
+        .mapToDouble(Vectors::sum).sum() - effectiveWeights();
+  }
+
+  /** The degrees of freedom that the penalties leave to all units together. */
+  double effectiveWeights() {
+    return sessions.stream().mapToDouble(this::effectiveWeights).sum();
   }
 
   private double effectiveWeights(SessionSamples session) {

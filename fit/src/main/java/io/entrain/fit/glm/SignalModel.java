@@ -4,6 +4,7 @@ import static io.entrain.fit.glm.Predictors.TILE;
 
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Lazy;
 import io.entrain.fit.data.TrainingSet;
 import io.entrain.fit.data.TrainingTrials;
 import io.entrain.recordings.ConvertedRecording.Session;
@@ -24,6 +25,10 @@ public final class SignalModel {
 
   private static final int MIN_TRIALS = 8;
 
+  /** The training trials of a session, and its units among those of all sessions. */
+  public record SessionTrials(List<SignalTrial> trials, int[] neurons) {}
+
+  private final List<SessionTrials> sessions;
   private final List<SignalTrial> trials;
   private final SignalCode code;
   private final BinSampling sampling;
@@ -36,6 +41,9 @@ public final class SignalModel {
   private final List<List<double[]>> weights;
   private final double[] meanRatesHz;
   private final List<SignalFilter> filters;
+  private final double weightsPerTrial;
+  private final boolean needsFineTuning;
+  private final Lazy<int[]> leadsMs = new Lazy<>(this::findLeads);
 
   /** Fits the regression. Without {@code withSignals}, it has only the time and the condition, and so is a smoothed PSTH. */
   public SignalModel(TrainingSet training, boolean withSignals) {
@@ -46,6 +54,9 @@ public final class SignalModel {
   SignalModel(Glm glm, int units) {
     trials = glm.trials.stream().flatMap(List::stream).toList();
     neurons = glm.sessions.stream().map(session -> session.neurons).toList();
+    sessions = IntStream.range(0, neurons.size()).mapToObj(i -> new SessionTrials(glm.trials.get(i), neurons.get(i))).toList();
+    weightsPerTrial = glm.effectiveWeights() / trials.size();
+    needsFineTuning = glm.needsFineTuning.get();
     code = glm.code;
     sampling = glm.sampling;
     used = code.select(each -> each.signal() >= 0 && !glm.isLeftOut(each));
@@ -80,17 +91,30 @@ public final class SignalModel {
     return trials;
   }
 
+  public List<SessionTrials> sessions() {
+    return sessions;
+  }
+
+  /** The effective number of the weights of all units, divided by the number of training trials. */
+  public double weightsPerTrial() {
+    return weightsPerTrial;
+  }
+
   /** All features of the signals that the regression uses, with their delayed copies, and the input neurons for its filters. */
   public SignalCode copies() {
     return used.select(each -> each.filter().isEmpty()).plus(FilterChoice.inputs(used, trials));
   }
 
-  /** Only the present: the events themselves, and the newest value of each time series that the regression uses. */
-  public SignalCode presentValues() {
+  /**
+   * Only one time of each signal: the events themselves, and the value of each time series. It is the present unless the units lead the
+   * signal. {@code delayS}: a time series that they lead is read so much earlier still.
+   */
+  public SignalCode presentValues(double delayS) {
     List<SignalFeatures> present = used.features().stream().filter(each -> each.aheadS() == 0 && each.conditions() == 1)
+        .filter(each -> needsFineTuning || !FeatureChoice.isFineTuning(each))
         .flatMap(each -> switch (each.kind()) {
-          case VALUE -> Stream.of(each.with(aheadS(each.signal()), 1, 1));
-          case HISTORY -> Stream.of(events(each, 0), events(each, aheadS(each.signal())));
+          case VALUE -> Stream.of(each.with(used.aheadS(each.signal()) > 0 ? leadMs(each.signal()) / 1000.0 + delayS : 0, 1, 1));
+          case HISTORY -> Stream.of(events(each, 0), events(each, used.aheadS(each.signal())));
           default -> Stream.<SignalFeatures>empty();
         }).distinct().toList();
     return new SignalCode(code.layout(), present);
@@ -101,16 +125,25 @@ public final class SignalModel {
     return new SignalFeatures(Kind.EVENT, history.signal(), history.columns(), List.of(), 0, aheadS, 1, scale);
   }
 
-  /** How far the regression reads a signal ahead. */
-  private double aheadS(int signal) {
-    return used.features().stream().filter(each -> each.signal() == signal)
-        .mapToDouble(each -> each.filter().map(lags -> -lags.first() * SignalLayout.STEP_S).orElse(each.aheadS())).reduce(0, Math::max);
+  /** How far the units lead a signal; 0 if the regression does not read it ahead. For events, it is the first lag of their filter. */
+  public int leadMs(int signal) {
+    return leadsMs.get()[signal];
+  }
+
+  private int[] findLeads() {
+    return IntStream.range(0, code.layout().signals().size()).map(signal -> {
+      SignalCode curves = used.select(each -> each.signal() == signal && FeatureChoice.isCoarseTuning(each));
+      return used.aheadS(signal) == 0 || curves.features().isEmpty()
+          ? (int) Math.round(1000 * used.aheadS(signal))
+          : LeadSearch.leadMs(curves, sessions.stream().map(SessionTrials::trials).toList(), neurons);
+    }).toArray();
   }
 
   /** The names of the signals that the units lead, so that they are read before they happen. */
   public List<String> signalsAhead() {
     List<SignalLayout.Signal> signals = code.layout().signals();
-    return IntStream.range(0, signals.size()).filter(signal -> aheadS(signal) > 0).mapToObj(signal -> signals.get(signal).name()).toList();
+    return IntStream.range(0, signals.size()).filter(signal -> used.aheadS(signal) > 0).mapToObj(signal -> signals.get(signal).name())
+        .toList();
   }
 
   /** The filters of all units for each channel of each signal, in the order of the layout. */

@@ -175,7 +175,8 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals, T
    *
    * @param learned the estimates from the training trials; empty if the network learns no converted recording
    */
-  default Optional<Experiment> withoutCalibration(Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, ProgressListener progress) {
+  default Optional<Experiment> withoutCalibration(
+      Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, DesignOverrides settings, ProgressListener progress) {
     return Optional.empty();
   }
 

@@ -72,7 +72,7 @@ record Pulses() implements FitMethod {
   public List<DesignSetting> settings() {
     return List.of(
         PULSE_LOOPS, PULSE_PENALTY, HIDDEN_RATE, HIDDEN_AMPLITUDE, HIDDEN_CLOCK, HIDDEN_CODE, HIDDEN_NOISE_WIDTH,
-        HIDDEN_FACTORS, HIDDEN_INHIBITION, HIDDEN_RIDGE);
+        HIDDEN_FACTORS, HIDDEN_INHIBITION, HIDDEN_RIDGE, PulsedSignals.TEACHER_BATCHES);
   }
 
   @Override

@@ -18,17 +18,15 @@ import io.entrain.input.SignalNeurons;
 import io.entrain.recordings.TrialSignals;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.SignalCode;
-import io.entrain.training.metrics.RecordedUnits;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fit of a recording with signals. A GLM gives the rates of each training trial, and a regression gives the weights that reproduce
- * them. The recorded neurons have no outgoing synapses, and the network has neither trial currents nor pilot runs.
+ * The fit of a recording with signals, which learns single trials with the help of a GLM. The recorded neurons have no outgoing synapses,
+ * and the network has neither trial currents nor pilot runs.
  */
 sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
   /** The method for trial averages that has the same inputs for the time and the condition. */
@@ -40,11 +38,8 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
   /** The parameter file for a request that has the input neurons of {@link #code}. */
   String parameters(NetworkRequest request, SignalModel model);
 
-  /** The number of training loops of all conditions together. */
-  int loops();
-
-  /** What the network receives, for the methods paragraph. The words "of the signals" follow. */
-  String received();
+  /** Gives a draft its single trials and its weights. */
+  Experiment complete(Draft draft, SignalModel model, DesignOverrides settings, ProgressListener progress);
 
   @Override
   default String name() {
@@ -104,30 +99,20 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
   default FitDesign designOfFit(
       ExperimentConfig config, NetworkTraits network, Estimates estimates, OptionalInt loopsPerTask, DesignOverrides settings) {
     SignalStart.requireSuitable(config, code(estimates.signals()));
-    int conditions = estimates.training().description().undisturbedTasks();
-    return design(network, loopsPerTask, settings).withoutPilotRuns(Math.ceilDiv(loops(), conditions));
+    return design(network, loopsPerTask, settings).withoutPilotRuns(1);
   }
 
   @Override
-  default Optional<Experiment> withoutCalibration(Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, ProgressListener progress) {
+  default Optional<Experiment> withoutCalibration(
+      Supplier<Draft> draft, Supplier<Optional<Estimates>> learned, DesignOverrides settings, ProgressListener progress) {
     SignalModel model = learned.get().filter(estimates -> TrialSignals.areIn(estimates.training().description()))
         .orElseThrow(() -> new ConfigException("feedforward_rates.args.signals: needs a converted recording with signals")).signals();
-    progress.advanced("targets of single trials", 0, 1);
-    return Optional.of(SignalStart.complete(draft.get(), model, code(model)));
+    return Optional.of(complete(draft.get(), model, settings, progress));
   }
 
   @Override
   default Calibration calibration(SharedSteps steps, AttributeTable neurons, DesignOverrides settings) {
     throw new IllegalStateException("a network that learns signals has no pilot runs");
-  }
-
-  @Override
-  default Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
-    Description averages = ofAverages().describe(design, units, parameter, denoised);
-    String targets = "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its "
-        + "signals; the network received " + received() + " of the signals, and the recorded neurons had no outgoing synapses"
-        + (units.hiddenCount() == 0 ? ", so that the network was the GLM in spikes" : "");
-    return new Description("", averages.hiddenNeurons(), targets, averages.initialWeights(), "");
   }
 
   /** The baseline is the GLM. */

@@ -1,11 +1,19 @@
 package io.entrain.fit.method;
 
+import io.entrain.engine.parallel.ProgressListener;
+import io.entrain.fit.calibration.Draft;
+import io.entrain.fit.design.DesignOverrides;
+import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.glm.SignalModel;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
 import io.entrain.fit.network.RecurrentParameters;
+import io.entrain.fit.signals.SignalStart;
 import io.entrain.recordings.SignalLayout;
+import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.SignalCode;
+import io.entrain.training.metrics.RecordedUnits;
+import java.util.function.UnaryOperator;
 
 /** The network gets tiled inputs and all predictors of the GLM, and reads its rates out of them. */
 record TiledSignals(Tiled ofAverages) implements Signals {
@@ -22,8 +30,9 @@ record TiledSignals(Tiled ofAverages) implements Signals {
   }
 
   @Override
-  public int loops() {
-    return 1;
+  public Experiment complete(Draft draft, SignalModel model, DesignOverrides settings, ProgressListener progress) {
+    progress.advanced("targets of single trials", 0, 1);
+    return SignalStart.complete(draft, model, code(model));
   }
 
   @Override
@@ -34,7 +43,10 @@ record TiledSignals(Tiled ofAverages) implements Signals {
   }
 
   @Override
-  public String received() {
-    return "the time, the condition and shifted copies";
+  public Description describe(FitDesign design, RecordedUnits units, UnaryOperator<String> parameter, boolean denoised) {
+    String targets = "the target currents of each training trial were computed from a Poisson GLM of its time, its condition and its "
+        + "signals; the network received the time, the condition and shifted copies of the signals, and the recorded neurons had no "
+        + "outgoing synapses, so that the network was the GLM in spikes";
+    return new Description("", "", targets, ofAverages.describe(design, units, parameter, denoised).initialWeights(), "");
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.Json;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,10 +21,23 @@ import org.jspecify.annotations.Nullable;
  * @param glmGain the GLM minus the PSTH
  * @param networkGain the network minus the PSTH
  * @param ahead the signals that the network gets before they happen, because the units lead them
+ * @param leads those of these signals; empty in the results of earlier releases
  */
 public record SignalScore(
     int trials, double binMs, double psth, double glm, double network, @Nullable Double withoutRecurrence, Difference glmGain,
-    Difference networkGain, Difference networkMinusGlm, List<String> signals, List<String> ahead) {
+    Difference networkGain, Difference networkMinusGlm, List<String> signals, List<String> ahead, List<Lead> leads) {
+
+  /**
+   * A signal that the units lead.
+   *
+   * @param leadMs by how much
+   * @param readMs the network gets it up to so much earlier than it happens
+   */
+  public record Lead(String signal, double leadMs, double readMs) {}
+
+  public SignalScore {
+    leads = Objects.requireNonNullElse(leads, List.of());
+  }
 
   /** The score in the summary of a fit; empty if it has none. */
   public static Optional<SignalScore> read(Path summary) {
@@ -55,7 +69,13 @@ public record SignalScore(
             folds.stream().mapToInt(SignalScore::trials).sum(), fits.getFirst().binMs, Vectors.mean(fits, SignalScore::psth),
             Vectors.mean(fits, SignalScore::glm), Vectors.mean(fits, SignalScore::network), Double.isNaN(cut) ? null : cut,
             mean.apply(SignalScore::glmGain), mean.apply(SignalScore::networkGain), mean.apply(SignalScore::networkMinusGlm),
-            fits.getFirst().signals, fits.stream().flatMap(fit -> fit.ahead.stream()).distinct().toList()));
+            fits.getFirst().signals, fits.stream().flatMap(fit -> fit.ahead.stream()).distinct().toList(), meanLeads(fits)));
+  }
+
+  private static List<Lead> meanLeads(List<SignalScore> fits) {
+    return fits.stream().flatMap(fit -> fit.leads.stream())
+        .collect(Collectors.groupingBy(Lead::signal, LinkedHashMap::new, Collectors.toList())).values().stream()
+        .map(leads -> new Lead(leads.getFirst().signal, Vectors.mean(leads, Lead::leadMs), Vectors.mean(leads, Lead::readMs))).toList();
   }
 
   /** A difference between two scores in the same trials, and its standard error over these. */

@@ -20,35 +20,25 @@ import io.entrain.training.experiment.ConstantsFactory;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SignalInputs;
-import io.entrain.training.experiment.SignalTrials;
-import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.plugin.PluginLoader;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Completes a network that gets signals: gives its tasks their single trials, and all neurons synapses from the input neurons and the
- * hidden ones. The weights are a regression of the targets on the spike traces that would occur if all neurons followed them.
+ * Completes a network that gets tiled inputs and signals: gives its tasks their single trials, and all neurons synapses from the input
+ * neurons. A target gives a neuron the rate of the GLM, and the weights are a regression of the targets on the spike traces.
  */
 public final class SignalStart {
-  /** The targets have no noise, so more trials would add little. The GLM has learned from all of them. */
-  static final int MAX_TRIALS = 600;
-
-  /** The network keeps fewer trials if their targets would be more numbers than this. */
-  private static final int MAX_TARGETS = 20_000_000;
+  /** The rate of a neuron follows its current this much later. */
+  private static final double RESPONSE_DELAY_S = 0.002;
 
   /** The regression has about so many samples. */
   private static final int SAMPLES = 24_000;
 
   /** The variance that regular spikes add to the trace of an input neuron, as a share of that of a single spike. */
   private static final double REGULAR_NOISE = 0.03;
-
-  /** The same for a hidden neuron, which fires almost like a Poisson process. */
-  private static final double IRREGULAR_NOISE = 0.5;
 
   /** A smaller trace counts as 0, which keeps the regression sparse, 1/ms. */
   private static final double NEGLIGIBLE = 1e-4;
@@ -58,13 +48,12 @@ public final class SignalStart {
   private final TimeConfig time;
   private final SignalInputs inputs;
   private final List<RateCurve> curves;
-  private final SignalTargets targets;
-  private final int units;
+  private final SignalModel model;
   private final int neurons;
   private final double tauMs;
   private final double rowMs;
 
-  /** The presynaptic neurons of every neuron: all inputs, and then the hidden neurons. */
+  /** The presynaptic neurons of every neuron, which are all input neurons. */
   private final int[] sources;
 
   /** What the regression gets of a trial, and the targets that training gets. */
@@ -74,15 +63,13 @@ public final class SignalStart {
     this.draft = draft;
     config = draft.network().config();
     time = config.time();
-    units = RecordedUnits.of(config).count();
+    this.model = model;
     neurons = config.population().neurons();
     tauMs = draft.network().model().constants().synapses().tauPlasMs()[0];
     rowMs = time.feedForwardInterval() * time.dtMs();
     inputs = new SignalInputs(code, SignalNeurons.of(config).first(), time);
     curves = Parallel.map(List.of(draft.cells()), RateCurve::new);
-    targets = new SignalTargets(draft, model, curves, Vectors.of(time.feedForwardRows(), row -> (row + 1) * rowMs / 1000));
-    sources = IntStream.concat(IntStream.range(neurons, neurons + config.population().feedForward()), IntStream.range(units, neurons))
-        .toArray();
+    sources = IntStream.range(neurons, neurons + config.population().feedForward()).toArray();
   }
 
   /** Refuses parameters that cannot learn these signals. */
@@ -106,15 +93,13 @@ public final class SignalStart {
   /** Completes a draft. {@code code}: what its input neurons get of the signals. */
   public static Experiment complete(Draft draft, SignalModel model, SignalCode code) {
     requireSuitable(draft.network().config(), code);
-    return new SignalStart(draft, model, code).complete(model.trials());
+    return new SignalStart(draft, model, code).complete();
   }
 
-  private Experiment complete(List<SignalTrial> all) {
-    Experiment network = draft.network();
-    int tasks = network.tasks().size();
-    int perTask = Math.max(1, Math.min(MAX_TRIALS, MAX_TARGETS / time.targetRows() / neurons) / tasks);
-    int stride = Math.ceilDiv(Math.min(all.size(), perTask * tasks) * time.feedForwardRows(), SAMPLES);
-    List<SignalTrial> chosen = IntStream.range(0, tasks).boxed().flatMap(task -> choose(all, task, perTask)).toList();
+  private Experiment complete() {
+    StoredTrials stored = StoredTrials.choose(draft.network(), inputs, model.trials());
+    List<SignalTrial> chosen = stored.trials();
+    int stride = Math.ceilDiv(Math.min(model.trials().size(), stored.capacity()) * time.feedForwardRows(), SAMPLES);
     List<Learned> learned = Parallel.map(chosen.size(), i -> learned(chosen.get(i), i, stride));
     SignalRegression regression = new SignalRegression(learned.stream().map(Learned::samples).toList());
     boolean filtered = inputs.code().hasFilters();
@@ -122,34 +107,14 @@ public final class SignalStart {
     // Training lowers the squared error of the currents, and would undo a regression for the rates unless its currents are the targets.
     List<NeuronTable> ofTrials =
         filtered ? Parallel.map(chosen, trial -> currents(trial, weights)) : learned.stream().map(Learned::targets).toList();
-    List<TaskTables> tables = IntStream.range(0, tasks).mapToObj(task -> {
-      int[] own = Indices.where(chosen.size(), i -> chosen.get(i).task() == task);
-      return means(task, Arrays.stream(own).mapToObj(chosen::get).toList(), Arrays.stream(own).mapToObj(ofTrials::get).toList());
-    }).toList();
-    return new Experiment(config, network.model(), tables).withPlasticSynapses(synapses(weights));
+    return stored.addToNetwork(ofTrials).withPlasticSynapses(synapses(weights));
   }
 
-  private static Stream<SignalTrial> choose(List<SignalTrial> all, int task, int count) {
-    List<SignalTrial> ofTask = all.stream().filter(trial -> trial.task() == task).toList();
-    if (ofTask.isEmpty()) {
-      throw new ConfigException("condition " + (task + 1) + " has no training trial, so its signals are not known");
-    }
-    return Arrays.stream(Vectors.evenlySpaced(ofTask.size(), count)).mapToObj(ofTask::get);
-  }
-
-  /** The task with the mean inputs and targets of its trials, and with these trials. */
-  private TaskTables means(int task, List<SignalTrial> trials, List<NeuronTable> ofTrials) {
-    double[][] ratesHz = new double[time.feedForwardRows()][inputs.code().size()];
-    for (SignalTrial trial : trials) {
-      double[][] own = inputs.ratesHz(trial.signals().values(), task);
-      IntStream.range(0, own.length).forEach(row -> Vectors.addScaled(ratesHz[row], own[row], 1.0 / trials.size()));
-    }
-    NeuronTable meanTargets = table((row, neuron) -> Vectors.mean(ofTrials, each -> each.get(row, neuron)));
-    TaskTables usual = draft.network().tasks().get(task);
-    return usual.with(inputs.replace(usual.feedForwardRates(), ratesHz)).withTargets(meanTargets).with(
-        new SignalTrials(
-            inputs, task, draft.network().tasks().size(), trials.stream().map(trial -> trial.signals().values()).toList(), ofTrials,
-            Map.of()));
+  /** The total inputs that give the neurons the rates of the GLM at the end of each row of the inputs, {@code [row][neuron]}. */
+  private double[][] wanted(SignalTrial trial) {
+    double[] timesS = Vectors.of(time.feedForwardRows(), row -> (row + 1) * rowMs / 1000 + RESPONSE_DELAY_S);
+    return Arrays.stream(model.logRates(trial, trial.task(), timesS))
+        .map(logRates -> Vectors.of(neurons, neuron -> curves.get(neuron).input(logRates[neuron]))).toArray(double[][]::new);
   }
 
   private NeuronTable table(NeuronTable.Formula formula) {
@@ -162,15 +127,13 @@ public final class SignalStart {
   }
 
   private Learned learned(SignalTrial trial, int number, int stride) {
-    double[][] wanted = targets.of(trial);
+    double[][] wanted = wanted(trial);
     int[] sampled = Indices.where(wanted.length, row -> (row + number) % Math.min(stride, wanted.length) == 0);
-    double[][] traces = traces(trial, wanted, sampled);
-    int feedForward = config.population().feedForward();
+    double[][] traces = traces(trial, sampled);
     double[] noise = new double[sources.length];
     for (double[] trace : traces) {
       for (int source = 0; source < trace.length; source++) {
-        double spikes = source < feedForward ? REGULAR_NOISE * Math.min(trace[source], 1 / tauMs) : IRREGULAR_NOISE * trace[source];
-        noise[source] += spikes / tauMs;
+        noise[source] += REGULAR_NOISE * Math.min(trace[source], 1 / tauMs) / tauMs;
       }
     }
     List<double[]> tiles = IntStream.range(0, Math.ceilDiv(neurons, TILE)).mapToObj(tile -> Vectors.of(sampled.length * TILE, i -> {
@@ -184,13 +147,13 @@ public final class SignalStart {
 
   /** The currents that some weights give in a trial. */
   private NeuronTable currents(SignalTrial trial, List<double[]> weights) {
-    Predictors traces = sparse(traces(trial, targets.of(trial), IntStream.range(0, time.targetRows()).map(this::inputRow).toArray()));
+    Predictors traces = sparse(traces(trial, IntStream.range(0, time.targetRows()).map(this::inputRow).toArray()));
     List<double[]> tiles = weights.stream().map(traces::times).toList();
     return table((row, neuron) -> tiles.get(neuron / TILE)[row * TILE + neuron % TILE]);
   }
 
-  /** The spike traces at the ends of some rows of the inputs, which must not descend, if the hidden neurons get their wanted inputs. */
-  private double[][] traces(SignalTrial trial, double[][] wanted, int[] rows) {
+  /** The spike traces at the ends of some rows of the inputs, which must not descend. */
+  private double[][] traces(SignalTrial trial, int[] rows) {
     SparseRates usual = draft.network().tasks().get(trial.task()).feedForwardRates();
     SparseRates rates = inputs.replace(usual, inputs.ratesHz(trial.signals().values(), trial.task()));
     double[][] traces = new double[rows.length][];
@@ -199,10 +162,6 @@ public final class SignalStart {
     for (int row = 0, next = 0; next < rows.length; row++) {
       Arrays.fill(ratesPerMs, 0);
       rates.rows()[row].addTo(ratesPerMs, 1e-3);
-      for (int neuron = units; neuron < neurons; neuron++) {
-        // The current of a hidden neuron rises from 0 during the lead-in.
-        ratesPerMs[rates.neurons() + neuron - units] = curves.get(neuron).rateHz(wanted[row][neuron]) / (row == 0 ? 2000 : 1000);
-      }
       double kept = StrictMath.exp(-(rowMs + (row == 0 ? time.leadInMs() : 0)) / tauMs);
       for (int source = 0; source < trace.length; source++) {
         trace[source] = kept * trace[source] + (1 - kept) * ratesPerMs[source];

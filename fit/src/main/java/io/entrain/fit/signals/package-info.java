@@ -1,4 +1,4 @@
-/** Internal. The targets, the initial weights and the score of a network that gets the signals of each trial. */
+/** Internal. The weights and the score of a network that gets the signals of each trial. */
 @NullMarked
 package io.entrain.fit.signals;
 

@@ -13,13 +13,16 @@ final class Adam {
   private final List<Layer> layers;
   private final List<float[]> firstMoments;
   private final List<float[]> secondMoments;
+  private final float maxLearning;
   private double usualLength;
 
   /** What is left of the zeros with which the moments began. */
   private double firstBias = 1;
   private double secondBias = 1;
 
-  Adam(List<Layer> layers) {
+  /** {@code maxLearning}: the largest factor of the learning rate for any weight. */
+  Adam(List<Layer> layers, float maxLearning) {
+    this.maxLearning = maxLearning;
     this.layers = layers;
     firstMoments = layers.stream().map(layer -> new float[layer.parameters.length]).toList();
     secondMoments = layers.stream().map(layer -> new float[layer.parameters.length]).toList();
@@ -45,8 +48,8 @@ final class Adam {
     float clip = (float) (length == 0 ? 1 : clipped / length);
     for (int i = 0; i < layers.size(); i++) {
       Layer layer = layers.get(i);
-      update(i, 0, Teacher.UNITS * layer.receivers, clip, size * layer.unitLearning);
-      update(i, Teacher.UNITS * layer.receivers, layer.parameters.length, clip, size);
+      update(i, 0, Teacher.UNITS * layer.receivers, clip, size * Math.min(maxLearning, layer.unitLearning));
+      update(i, Teacher.UNITS * layer.receivers, layer.parameters.length, clip, size * maxLearning);
     }
     return true;
   }

@@ -49,8 +49,10 @@ final class Backpropagation {
     double[] losses = new double[GROUPS];
     Parallel.forEach(GROUPS, index -> {
       int[] trials = Arrays.copyOfRange(sorted, index * TRIALS, (index + 1) * TRIALS);
-      losses[index] = groups.get(index).forward(trials, steps[index], RandomStream.mix(noiseKey + index), 1f / BATCH);
-      groups.get(index).backward(steps[index], pressure);
+      TrialGroup group = groups.get(index);
+      group.forward(trials, steps[index], RandomStream.mix(noiseKey + index));
+      losses[index] = group.evaluate(trials, 1f / BATCH);
+      group.backward(steps[index], pressure);
     });
     network.layers().forEach(layer -> Arrays.fill(layer.gradient, 0));
     double sum = 0;
@@ -64,7 +66,7 @@ final class Backpropagation {
         rates[i % UNITS] += group.rateSums.get(i / UNITS, i % UNITS) / samples;
       }
     }
-    network.maskGradient();
+    network.maskGradient(loss.training().readsInputs());
     return new Result(sum, rates);
   }
 }

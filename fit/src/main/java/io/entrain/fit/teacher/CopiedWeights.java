@@ -31,7 +31,8 @@ public final class CopiedWeights {
     inputs = traces.inputs();
     IntStream.range(0, neurons).forEach(neuron -> groupSizes[unit(neuron)]++);
     DenseRows readout = network.outputs.weights;
-    ofUnits = IntStream.range(0, UNITS).mapToObj(unit -> copy(network.currents.weights, unit, currentUnit, traces)).toArray(double[][]::new);
+    ofUnits =
+        IntStream.range(0, UNITS).mapToObj(unit -> copy(network.currents.weights, unit, currentUnit, traces)).toArray(double[][]::new);
     ofOutputs = IntStream.range(0, loss.channels()).mapToObj(i -> copy(readout, i, loss.scale(i), traces)).toArray(double[][]::new);
     constants = Vectors.of(loss.channels(), output -> loss.offset(output) + loss.scale(output) * readout.get(network.one, output));
   }
@@ -92,7 +93,7 @@ public final class CopiedWeights {
     return ofOutputs[output][unit(neuron)];
   }
 
-  /** With a {@link PoissonLoss}, an output also reads the input neurons, and last the tonic one. */
+  /** After {@link PoissonLoss#withExpected}, an output also reads the input neurons, and last the tonic one. */
   public double direct(int output, int input) {
     return ofOutputs[output][UNITS + input];
   }

@@ -55,7 +55,7 @@ final class InputTraces {
     if (steps == 0 || !Arrays.stream(sums).allMatch(Double::isFinite)) {
       throw new ConfigException(steps == 0 ? "there are no trials to learn" : "an input is NaN or infinite");
     }
-    return Vectors.divided(sums, steps);
+    return Vectors.divided(sums, (double) steps);
   }
 
   private float[] filtered(StepSeries ratesHz, int trial) {

@@ -12,6 +12,17 @@ public abstract sealed class Loss permits SquaredError, PoissonLoss {
     }
   }
 
+  /**
+   * How a teacher is trained with a loss.
+   *
+   * @param ratePenalty the weight of the penalty on the mean rates of the units
+   * @param noise that of a unit, as a multiple of that of Poisson neurons; an excess makes a solution robust
+   * @param maxLearning the largest factor of the learning rate for any weight
+   * @param readsInputs whether the outputs get the traces of the inputs besides those of the units
+   * @param canVanish whether a good teacher has a loss near 0
+   */
+  record Training(double ratePenalty, double noise, float maxLearning, boolean readsInputs, boolean canVanish) {}
+
   abstract int channels();
 
   /** Refuses inputs that belong to other trials or steps. */
@@ -29,14 +40,7 @@ public abstract sealed class Loss permits SquaredError, PoissonLoss {
    */
   abstract double evaluate(int trial, Outputs outputs, float factor);
 
-  /** Whether the outputs get the traces of the inputs besides those of the units. */
-  abstract boolean readsInputs();
-
-  /** Whether a good teacher has a loss near 0. */
-  abstract boolean canVanish();
-
-  /** The weight of the penalty on the mean rates of the units. */
-  abstract double ratePenalty();
+  abstract Training training();
 
   /** An output in the units of the caller is {@code offset + scale * } that of the teacher. */
   abstract double scale(int channel);

@@ -4,15 +4,20 @@ import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.input.TransferFunction;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * The Poisson likelihood of spike counts, for each spike. The outputs are the currents of the recorded neurons, which get the traces of the
- * inputs, too. The expected count in a bin is the integral of the rate that the transfer function gives.
+ * The Poisson likelihood of spike counts, for each spike. The outputs are the currents of the recorded neurons. The expected count
+ * in a bin is the integral of the rate that the transfer function gives.
  */
 public final class PoissonLoss extends Loss {
-  private static final double RATE_PENALTY = 0.02;
+  private static final Training OF_RECORDED = new Training(0.02, 1.5, 1, false, false);
+
+  /** Counts without noise cannot be overfitted, and their last per cent need small steps. */
+  private static final Training OF_EXPECTED = new Training(0.002, 1, 0.3f, true, false);
 
   /** Each rate is mixed with this share of the mean one, as in the score, so that no spike is impossible. */
   private static final float MEAN_SHARE = 0.01f;
@@ -48,11 +53,13 @@ public final class PoissonLoss extends Loss {
   private final double[] currents;
   private final List<float[]> tables;
   private final double spikesPerTrial;
+  private final Training training;
 
   /** {@code inputs} gives the steps of the trials, which all have the same length. {@code cells}: those of all recorded neurons. */
   public PoissonLoss(List<Counts> trials, double binMs, List<TransferFunction> cells, StepSeries inputs) {
     this.trials = trials;
     this.cells = cells;
+    training = OF_RECORDED;
     stepMs = inputs.teacherStepMs();
     steps = inputs.teacherSteps(0);
     Counts first = trials.getFirst();
@@ -74,8 +81,11 @@ public final class PoissonLoss extends Loss {
     tables = Parallel.map(cells.size(), neuron -> table(neuron, binMs));
   }
 
-  private PoissonLoss(PoissonLoss original, List<Counts> trials) {
-    this.trials = trials;
+  private PoissonLoss(PoissonLoss original, int[] chosen, List<float[]> expected) {
+    int[] all = IntStream.range(0, original.means.length).toArray();
+    trials = new ArrayList<>(original.trials);
+    IntStream.range(0, chosen.length).forEach(i -> trials.set(chosen[i], new Counts(all, expected.get(i))));
+    training = OF_EXPECTED;
     cells = original.cells;
     stepMs = original.stepMs;
     steps = original.steps;
@@ -83,12 +93,16 @@ public final class PoissonLoss extends Loss {
     means = original.means;
     currents = original.currents;
     tables = original.tables;
-    spikesPerTrial = original.spikesPerTrial;
+    spikesPerTrial = Vectors.sum(means) * bins.size();
   }
 
-  /** The loss for other counts in the same trials, in which the outputs mean the same. */
-  public PoissonLoss with(List<Counts> others) {
-    return new PoissonLoss(this, others);
+  /**
+   * The loss for counts without noise. The outputs then read the inputs, too, whose weights would learn any noise.
+   *
+   * @param expected those of all neurons in each of the {@code chosen} trials
+   */
+  public PoissonLoss withExpected(int[] chosen, List<float[]> expected) {
+    return new PoissonLoss(this, chosen, expected);
   }
 
   /** The output at the end of a step stands for half a step before and after it. {@code from} and {@code to} count in steps. */
@@ -229,9 +243,8 @@ public final class PoissonLoss extends Loss {
     return exponent * LN_2 + 2 * x * (1 + square * (1.0 / 3 + square * (1.0 / 5 + square * (1.0 / 7 + square / 9))));
   }
 
-  /** Adds a multiple of the expected counts of a trial to an array in the order of its {@link Counts}. */
-  void addExpected(int trial, Outputs outputs, float factor, float[] sums) {
-    int[] neurons = trials.get(trial).neurons;
+  /** Adds a multiple of the expected counts of some neurons to an array in the order of {@link Counts}. */
+  void addExpected(int[] neurons, Outputs outputs, float factor, float[] sums) {
     Rates rates = rates(neurons, outputs);
     float[] relative = new float[neurons.length];
     for (int bin = 0; bin < bins.size(); bin++) {
@@ -242,23 +255,13 @@ public final class PoissonLoss extends Loss {
     }
   }
 
-  Counts counts(int trial) {
-    return trials.get(trial);
+  int bins() {
+    return bins.size();
   }
 
   @Override
-  boolean readsInputs() {
-    return true;
-  }
-
-  @Override
-  boolean canVanish() {
-    return false;
-  }
-
-  @Override
-  double ratePenalty() {
-    return RATE_PENALTY;
+  Training training() {
+    return training;
   }
 
   @Override

@@ -19,9 +19,6 @@ final class RateNetwork {
   /** The mean rate to which a penalty draws each unit, in {@link #UNIT_HZ}. */
   static final float WANTED_RATE = 0.5f;
 
-  /** The noise of a unit, as a multiple of that of Poisson neurons. The excess makes the solution robust. */
-  private static final double NOISE = 1.5;
-
   /** The table of the transfer function covers these distances from the current for the initial rate. */
   private static final double MAX_BELOW = 4;
   private static final double MAX_ABOVE = 12;
@@ -45,7 +42,6 @@ final class RateNetwork {
 
   final Recurrence recurrence;
   final int usedUnits;
-  final RateNetworkKernel.Units units;
   final Layer currents;
   final Layer outputs;
 
@@ -53,12 +49,12 @@ final class RateNetwork {
   final int tonic;
   final int one;
 
-  private final boolean readsInputs;
+  /** The units with the noise of Poisson neurons. */
+  private final RateNetworkKernel.Units units;
 
   RateNetwork(TeacherDesign design, TransferFunction cell, InputTraces inputs, double stepMs, Loss loss) {
     recurrence = design.recurrence();
     usedUnits = design.usedUnits();
-    readsInputs = loss.readsInputs();
     tonic = UNITS + inputs.inputs();
     one = tonic + 1;
     double initial = (cell.meanInput(INITIAL_HZ) - design.externalInput()) / cell.unit();
@@ -71,7 +67,7 @@ final class RateNetwork {
     double spikesPerStep = UNIT_HZ * stepMs / 1000 * Math.max(1, (double) design.neurons() / UNITS);
     units = new RateNetworkKernel.Units(
         roots, (float) (1 / spacing), (float) ((MAX_BELOW - initial) / spacing), (float) inputs.kept(),
-        (float) (NOISE / Math.sqrt(spikesPerStep)), NormalTable.floatNumbers());
+        (float) (1 / Math.sqrt(spikesPerStep)), NormalTable.floatNumbers());
     currents = new Layer(tonic + 1, UNITS, tonic, RECURRENT_LEARNING);
     outputs = new Layer(one + 1, loss.channels(), one, 1);
     initialise(RandomStream.of(design.seed(), "teacher-weights"), initial);
@@ -104,6 +100,12 @@ final class RateNetwork {
     };
   }
 
+  /** The equations of the units, with a multiple of the noise of Poisson neurons. */
+  RateNetworkKernel.Units units(double noise) {
+    return new RateNetworkKernel.Units(
+        units.roots(), units.scale(), units.shift(), units.kept(), (float) (noise * units.noise()), units.normals());
+  }
+
   /** With Dale's law, so many units are excitatory. */
   int excitatoryUnits() {
     return 3 * usedUnits / 4;
@@ -119,7 +121,7 @@ final class RateNetwork {
   }
 
   /** Removes the gradient of the weights that must stay 0. */
-  void maskGradient() {
+  void maskGradient(boolean readsInputs) {
     layers().forEach(layer -> layer.clear(layer.gradient, usedUnits, UNITS));
     outputs.clear(outputs.gradient, readsInputs ? tonic : UNITS, one);
   }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * not learned: its readout is the constant alone.
  */
 public final class SquaredError extends Loss {
-  private static final double RATE_PENALTY = 0.1;
+  private static final Training TRAINING = new Training(0.1, 1.5, 1, false, true);
 
   private final StepSeries wanted;
   private final double[] means;
@@ -129,18 +129,8 @@ public final class SquaredError extends Loss {
   }
 
   @Override
-  boolean readsInputs() {
-    return false;
-  }
-
-  @Override
-  boolean canVanish() {
-    return true;
-  }
-
-  @Override
-  double ratePenalty() {
-    return RATE_PENALTY;
+  Training training() {
+    return TRAINING;
   }
 
   @Override

@@ -11,6 +11,15 @@ public record StepSeries(int channels, double stepMs, List<float[]> trials) {
   /** The teacher takes steps of about this length. */
   private static final double USUAL_STEP_MS = 10;
 
+  /** Rounds values to the precision of the teacher. */
+  public static float[] floats(double[] values) {
+    float[] floats = new float[values.length];
+    for (int i = 0; i < values.length; i++) {
+      floats[i] = (float) values[i];
+    }
+    return floats;
+  }
+
   public int steps(int trial) {
     return trials.get(trial).length / channels;
   }

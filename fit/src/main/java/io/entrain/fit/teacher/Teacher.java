@@ -5,12 +5,15 @@ import static io.entrain.engine.linalg.RateNetworkKernel.TRIALS;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.RateNetworkKernel;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.input.TransferFunction;
 import io.entrain.random.DrawSequence;
 import io.entrain.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Trains a rate network, and copies its weights to spiking neurons. The result depends neither on threads nor on the width of vectors. */
@@ -27,8 +30,8 @@ public final class Teacher {
   private static final int MAX_FAILED_BATCHES = 20;
   private static final double MAX_FINAL_LOSS = 10;
 
-  /** A prediction is the mean of so many times the trials of a kernel. */
-  private static final int PREDICTION_ROUNDS = 4;
+  /** A thread predicts so many trials with the same buffers. */
+  private static final int PREDICTED_TOGETHER = 16;
 
   private final TeacherDesign design;
   private final double currentUnit;
@@ -70,8 +73,8 @@ public final class Teacher {
   public void learn(Loss wanted, int[] trials, ProgressListener progress) {
     loss = wanted;
     Backpropagation backpropagation = new Backpropagation(network, inputs, loss);
-    Adam adam = new Adam(network.layers());
-    Schedule schedule = new Schedule(design, loss.canVanish() && design.recurrence() != Recurrence.NONE, inputs.maxSteps());
+    Adam adam = new Adam(network.layers(), loss.training().maxLearning());
+    Schedule schedule = new Schedule(design, loss.training().canVanish() && design.recurrence() != Recurrence.NONE, inputs.maxSteps());
     RandomStream random = RandomStream.of(design.seed(), "teacher-batches");
     double[] byRates = new double[UNITS];
     int failed = 0;
@@ -96,23 +99,31 @@ public final class Teacher {
     }
   }
 
-  /** The mean counts that the present weights give in some trials, each in the order of its {@link PoissonLoss.Counts}. */
-  public List<float[]> expectedCounts(PoissonLoss counts, int[] trials) {
-    TrialGroup group = new TrialGroup(network, inputs, counts);
+  /**
+   * The mean counts that the present weights give in some trials, each in the order of {@link PoissonLoss.Counts}.
+   *
+   * @param neurons gives those that are wanted in a trial
+   * @param repetitions of each trial, with other noise; rounded up to a multiple of four
+   */
+  public List<float[]> expectedCounts(PoissonLoss counts, int[] trials, IntFunction<int[]> neurons, int repetitions) {
+    return Parallel.map(Math.ceilDiv(trials.length, PREDICTED_TOGETHER), part -> {
+      TrialGroup group = new TrialGroup(network, inputs, counts);
+      return Arrays.stream(trials, part * PREDICTED_TOGETHER, Math.min(trials.length, (part + 1) * PREDICTED_TOGETHER))
+          .mapToObj(trial -> expectedCounts(counts, group, trial, neurons.apply(trial), Math.ceilDiv(repetitions, TRIALS))).toList();
+    }).stream().flatMap(List::stream).toList();
+  }
+
+  private float[] expectedCounts(PoissonLoss counts, TrialGroup group, int trial, int[] neurons, int rounds) {
     long key = RandomStream.of(design.seed(), "teacher-predictions").key();
-    List<float[]> expected = new ArrayList<>();
-    for (int trial : trials) {
-      float[] sums = new float[counts.counts(trial).values().length];
-      int[] copies = IntStream.range(0, TRIALS).map(_ -> trial).toArray();
-      for (int round = 0; round < PREDICTION_ROUNDS; round++) {
-        group.forward(copies, inputs.steps(trial), RandomStream.mix(key + (long) trial * PREDICTION_ROUNDS + round), 1);
-        for (int i = 0; i < TRIALS; i++) {
-          counts.addExpected(trial, group.outputs(i), 1f / (PREDICTION_ROUNDS * TRIALS), sums);
-        }
+    float[] sums = new float[counts.bins() * neurons.length];
+    int[] copies = IntStream.range(0, TRIALS).map(_ -> trial).toArray();
+    for (int round = 0; round < rounds; round++) {
+      group.forward(copies, inputs.steps(trial), RandomStream.mix(key + (long) trial * rounds + round));
+      for (int i = 0; i < TRIALS; i++) {
+        counts.addExpected(neurons, group.outputs(i), 1f / (rounds * TRIALS), sums);
       }
-      expected.add(sums);
     }
-    return expected;
+    return sums;
   }
 
   /** The present weights, for the spiking neurons. */
@@ -123,7 +134,7 @@ public final class Teacher {
   /** The penalty is the mean over the units of {@code (rate / wanted - 1)^2}, times its weight. */
   private double[] penaltyGradient(double[] rates) {
     double wanted = RateNetwork.WANTED_RATE;
-    return Vectors.of(UNITS, unit -> 2 * loss.ratePenalty() * (rates[unit] / wanted - 1) / wanted / UNITS);
+    return Vectors.of(UNITS, unit -> 2 * loss.training().ratePenalty() * (rates[unit] / wanted - 1) / wanted / UNITS);
   }
 
   private static ConfigException diverged(String symptom) {

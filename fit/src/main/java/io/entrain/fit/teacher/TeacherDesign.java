@@ -5,7 +5,7 @@ import io.entrain.config.ConfigException;
 /**
  * The network for which a teacher is trained, and the length of its training.
  *
- * @param neurons the number of spiking neurons that get its weights, which sets its noise; with fewer than it has units, the others are unused
+ * @param neurons the number of spiking neurons that get its weights, which sets its noise; it uses no more units than neurons
  * @param batches the usual number of batches; a task that is learned early takes fewer, and a hard one more
  * @param tauMs the time constant of the synapses
  * @param leadInMs a trial begins so much earlier, without currents and with its first inputs

@@ -22,6 +22,7 @@ final class TrialGroup {
 
   private final RateNetworkKernel kernel = RateNetworkKernel.create();
   private final RateNetwork network;
+  private final RateNetworkKernel.Units units;
   private final InputTraces inputs;
   private final Loss loss;
   private final DenseRows currents = new DenseRows(TRIALS, UNITS);
@@ -39,6 +40,7 @@ final class TrialGroup {
 
   TrialGroup(RateNetwork network, InputTraces inputs, Loss loss) {
     this.network = network;
+    units = network.units(loss.training().noise());
     this.inputs = inputs;
     this.loss = loss;
     int rows = (inputs.maxSteps() + 1) * TRIALS;
@@ -54,12 +56,12 @@ final class TrialGroup {
   }
 
   /**
-   * Simulates some trials, and returns {@code factor} times the sum of their losses.
+   * Simulates some trials.
    *
    * @param steps those of the longest trial, with the lead-in
    * @param noiseKey gives the noise of all steps
    */
-  double forward(int[] trials, int steps, long noiseKey, float factor) {
+  void forward(int[] trials, int steps, long noiseKey) {
     firstRead = steps + 1;
     lastRead = 0;
     for (int trial : trials) {
@@ -72,6 +74,10 @@ final class TrialGroup {
     for (int step = 0; step < steps; step++) {
       advance(trials, step, (int) RandomStream.mix(noiseKey + step) & (NormalTable.SIZE - 1));
     }
+  }
+
+  /** Returns {@code factor} times the sum of the losses of the trials of the last {@link #forward}, and keeps its derivatives. */
+  double evaluate(int[] trials, float factor) {
     double sum = 0;
     for (int i = 0; i < TRIALS; i++) {
       sum += loss.evaluate(trials[i], outputs(i), factor);
@@ -88,7 +94,7 @@ final class TrialGroup {
     int row = step * TRIALS;
     int next = row + TRIALS;
     kernel.addProduct(states, row, network.firstSource(), network.currents.sources, network.currents.weights, currents, 0);
-    kernel.advance(network.units, normal, currents, states, slopes, row, rateSums);
+    kernel.advance(units, normal, currents, states, slopes, row, rateSums);
     for (int i = 0; i < TRIALS; i++) {
       inputs.copy(trials[i], step + 1, states, next + i);
     }
@@ -104,7 +110,7 @@ final class TrialGroup {
   }
 
   /**
-   * Computes the derivatives by the weights for the trials of the last {@link #forward}.
+   * Computes the derivatives by the weights after {@link #evaluate}.
    *
    * @param pressure the derivative of the penalty by the rate of each unit in one step, divided by the share that a trace gains
    */
@@ -132,7 +138,7 @@ final class TrialGroup {
     if (isRead(step + 1)) {
       kernel.addProduct(byOutputs, row + TRIALS, 0, loss.channels(), network.outputs.transposed, errors, 0);
     }
-    kernel.retreat(network.units.kept(), errors, pressure, slopes, row);
+    kernel.retreat(units.kept(), errors, pressure, slopes, row);
     if (network.recurrence != Recurrence.NONE) {
       kernel.addProduct(slopes, row, 0, UNITS, network.currents.transposed, errors, 0);
     }

@@ -139,6 +139,15 @@ class FilterChoiceTest {
     assertThat(fit.model.signalsAhead()).containsExactly("signal");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {80, 180})
+  void shouldFindHowFarTheUnitsLeadASmoothSignal(int leadMs) {
+    double[] slow = slow();
+    SignalModel model = fit(slow, false, step -> slow[Math.min(LENGTH - 1, step + leadMs / 5)]).model;
+    assertThat(model.leadMs(0)).isBetween(leadMs - 20, leadMs + 20);
+    assertThat(model.presentValues(0.05).aheadS(0)).isEqualTo(model.leadMs(0) / 1000.0 + 0.05);
+  }
+
   @Test
   void shouldGiveTheLobesOfABiphasicFilterInLogRatePerStandardDeviation() {
     double[] flicker = flicker();

@@ -48,7 +48,10 @@ class BackpropagationTest {
       return new Counts(neurons, values);
     }).toList();
 
-    assertGradient(new PoissonLoss(counts, 25, Collections.nCopies(OUTPUTS, CELL), INPUTS), Recurrence.FREE);
+    PoissonLoss loss = new PoissonLoss(counts, 25, Collections.nCopies(OUTPUTS, CELL), INPUTS);
+    assertGradient(loss, Recurrence.FREE);
+    List<float[]> expected = SmallTasks.series(OUTPUTS, 25, 250, (_, _, _) -> random.nextDouble()).trials();
+    assertGradient(loss.withExpected(IntStream.range(0, SmallTasks.TRIALS).toArray(), expected), Recurrence.FREE);
   }
 
   private void assertGradient(Loss loss, Recurrence recurrence) {
@@ -75,12 +78,13 @@ class BackpropagationTest {
         if (Vectors.dot(gradient, direction) != 0) {
           double difference = objective(network, layer, direction, 1, backpropagation, byRates)
               - objective(network, layer, direction, -1, backpropagation, byRates);
-          assertThat(difference / 2).as("layer %d, block %d", index, block).isCloseTo(Vectors.dot(gradient, direction), withinPercentage(1));
+          assertThat(difference / 2).as("layer %d, block %d", index, block)
+              .isCloseTo(Vectors.dot(gradient, direction), withinPercentage(1));
           checked++;
         }
       }
     }
-    assertThat(checked).isEqualTo(4 + (recurrence == Recurrence.NONE ? 0 : 1) + (loss.readsInputs() ? 1 : 0));
+    assertThat(checked).isEqualTo(4 + (recurrence == Recurrence.NONE ? 0 : 1) + (loss.training().readsInputs() ? 1 : 0));
   }
 
   private static double objective(

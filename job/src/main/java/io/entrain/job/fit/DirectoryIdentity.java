@@ -10,6 +10,7 @@ import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.experiment.CopiedNetwork;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -46,10 +47,11 @@ public sealed interface DirectoryIdentity {
     return List.of(directory());
   }
 
-  /** Whether one of these networks has a checkpoint. From then on, the recording and the options are fixed. */
+  /** Whether one of these networks has a checkpoint, or the weights of a teacher. From then on, the recording and the options are fixed. */
   default boolean isTrained() {
     return networks().stream().anyMatch(
-        network -> Files.exists(network.resolve(ConfigLoader.FILE_NAME)) && new CheckpointStore(network, "").highestLoop().isPresent());
+        network -> Files.exists(network.resolve(ConfigLoader.FILE_NAME))
+            && (new CheckpointStore(network, "").highestLoop().isPresent() || CopiedNetwork.isIn(network)));
   }
 
   /**

@@ -59,7 +59,10 @@ final class FitDocument {
   /** Adds the first of the details, and returns them. */
   private static Table describeCheckpoint(FitJob.Evaluation fit, Document document) {
     Table about = document.detail("");
-    about.say("The scored checkpoint, which other commands use by default, is that of loop " + fit.loop() + ".");
+    about.say(
+        fit.loop() == 0
+            ? "The weights are copied from a rate network that was trained by gradients, so there is no checkpoint."
+            : "The scored checkpoint, which other commands use by default, is that of loop " + fit.loop() + ".");
     return about;
   }
 

@@ -38,8 +38,8 @@ import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.ResultInputs;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.training.TestOptions;
-import io.entrain.training.checkpoint.Checkpoint;
 import io.entrain.training.checkpoint.CheckpointStore;
+import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.checkpoint.WeightsId;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
@@ -75,12 +75,12 @@ record FitEvaluation(
   FitJob.Evaluation run(FitPreparation.Prepared prepared) {
     warnIfLearned(prepared.plan().spec().predict);
     warnOfContradictedTypes(prepared);
-    Checkpoint selected = selectCheckpoint(prepared.heldOutFold(), prepared.plan().spec().loops);
+    WeightsId selected = selectWeights(prepared.heldOutFold(), prepared.plan().spec().loops);
     boolean means = method().learnsMeanResponses();
     FitSpec spec = prepared.plan().spec();
     Path file = directory.path().resolve(ProvenanceFile.FIT_SUMMARY);
     boolean keepsReadout = isRepeated(prepared.plan()) && ReadoutStep.isStored(directory.path(), spec);
-    FitJob.Evaluation network = means ? scoreMeans(prepared) : scoreSingleTrials(prepared, WeightsId.of(selected));
+    FitJob.Evaluation network = means ? scoreMeans(prepared) : scoreSingleTrials(prepared, selected);
     Optional<ReadoutStep.Result> readout = spec.decoder().filter(_ -> !keepsReadout).map(
         choices -> new ReadoutStep(directory, recording, prepared.scoredFold(), choices, reporter)
             .run(network.loop(), spec.readoutFlags()));
@@ -88,7 +88,7 @@ record FitEvaluation(
     scored.readout().ifPresent(score -> score.notes().forEach(note -> reporter.warn(Warning.Kind.READOUT, note)));
     ResultInputs inputs = means
         ? inputs(scored)
-        : new ResultInputs(scored.loop(), WeightsId.of(selected).digest(), recording.sha256(), scored.heldOutFold(), 0);
+        : new ResultInputs(scored.loop(), selected.digest(), recording.sha256(), scored.heldOutFold(), 0);
     Summary summary = new Summary(
         1, scored.loop(), scored.verdict().orElse(null), scored.comparison().flatMap(CompareJob.Result::singleTrials).orElse(null),
         scored.ablation().orElse(null), scored.signals().orElse(null), scored.readout().orElse(null), reporter.warnings(),
@@ -206,17 +206,29 @@ record FitEvaluation(
         .of(results.score(), results.comparison(), compared.heldOutFold() > 0, method, design.start().couplings(), alignment);
   }
 
-  /** Records the best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
-  private Checkpoint selectCheckpoint(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
-    CheckpointStore store = Checkpoints.store(directory);
-    Checkpoint newest = store.list().getFirst();
+  /** Records the weights that count. Those of a teacher are the initial ones. */
+  private WeightsId selectWeights(OptionalInt heldOutFold, @Nullable Integer maxLoops) {
     Provenance before = ProvenanceFile.read(directory.path());
-    Checkpoint selected = design.training().toLastLoop() ? newest : store.best(reporter::warn).orElse(newest);
-    Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), WeightsId.of(newest).digest(), maxLoops);
-    if (before.selection() == null || before.selection().lastLoop() != newest.loop()) { // a repeated fit deletes nothing
+    boolean copied = directory.loaded().experiment().dynamics().learning().rule().hasCopiedWeights();
+    WeightsId newest = copied ? WeightsId.UNTRAINED : WeightsId.of(Checkpoints.store(directory).list().getFirst());
+    WeightsId selected = copied ? newest : selectCheckpoint(newest, before.selection());
+    Provenance.Selection selection = new Provenance.Selection(selected.loop(), newest.loop(), newest.digest(), maxLoops);
+    ProvenanceFile.replace(before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection), directory.path());
+    return selected;
+  }
+
+  /** The way to open the selected weights of this loop. Those of a teacher have the loop 0, and no checkpoint. */
+  static @Nullable RestorePoint restorePoint(int loop) {
+    return loop == 0 ? null : new RestorePoint.Loop(loop);
+  }
+
+  /** The best checkpoint. If the targets do not vary, because the recording is only noise, the newest one counts. */
+  private WeightsId selectCheckpoint(WeightsId newest, Provenance.@Nullable Selection earlier) {
+    CheckpointStore store = Checkpoints.store(directory);
+    WeightsId selected = design.training().toLastLoop() ? newest : store.best(reporter::warn).map(WeightsId::of).orElse(newest);
+    if (earlier == null || earlier.lastLoop() != newest.loop()) { // a repeated fit deletes nothing
       store.keepOnly(selected.loop());
     }
-    ProvenanceFile.replace(before.fitted(heldOutFold.isPresent() ? heldOutFold.getAsInt() : null, selection), directory.path());
     return selected;
   }
 

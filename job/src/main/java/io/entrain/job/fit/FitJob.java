@@ -102,8 +102,8 @@ public final class FitJob {
     }
   }
 
-  /** The targets are calibrated, and the directory is initialised. */
-  public record Calibrated() implements JobEvent {}
+  /** The directory is initialised, with calibrated targets or with the weights of a teacher. */
+  public record Calibrated(boolean copiedWeights) implements JobEvent {}
 
   /** The network of this loop has been scored in single held-out trials. */
   public record SingleTrialsScored(SignalScore score, int loop) implements JobEvent {}
@@ -184,7 +184,11 @@ public final class FitJob {
     TrainOptions options = design.trainOptions(tasks, plan.spec().loops);
     boolean validates = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses(); // a validation compares means over trials
     TrainJob.Request training = new TrainJob.Request(directory.path(), validates ? options : options.withoutValidation(), true);
-    if (!plan.isComplete(FitPlan.Stage.EVALUATION)) {
+    boolean copied = directory.loaded().experiment().dynamics().learning().rule().hasCopiedWeights();
+    if (copied && request.spec.loops != null) {
+      reporter.warn("`nloops` has no effect: with pulses and signals, the weights are copied from a teacher, and no loops are trained.");
+    }
+    if (!copied && !plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }
     reporter.report(new TrainJob.Started(training));

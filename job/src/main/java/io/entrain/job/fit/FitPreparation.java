@@ -191,7 +191,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
           round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
-      reporter.report(new FitJob.Calibrated());
+      reporter.report(new FitJob.Calibrated(CopiedNetwork.isIn(request.directory)));
     }
     stage.discard();
     FitDirectory.forgetRecording(request.directory);

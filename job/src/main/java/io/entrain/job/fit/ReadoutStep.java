@@ -28,7 +28,6 @@ import io.entrain.training.PilotRun;
 import io.entrain.training.TestRunner;
 import io.entrain.training.TestedNetwork;
 import io.entrain.training.TrialBatch;
-import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
@@ -119,7 +118,7 @@ final class ReadoutStep {
     JobContext context = reporter.context();
     int trials = method.learnsMeanResponses() ? OutputRecorder.EXAMPLES : BATCH;
     return context.onHardware(directory, Math.ceilDiv(trials, directory.files().tasks()), source -> {
-      TestedNetwork network = TestedNetwork.open(source, new RestorePoint.Loop(loop), context.parallelism(), reporter::warn);
+      TestedNetwork network = TestedNetwork.open(source, FitEvaluation.restorePoint(loop), context.parallelism(), reporter::warn);
       Simulated simulated = method.learnsMeanResponses() ? ofTest() : withSignals(network);
       ReadoutFile file = new ReadoutFile(decoder.readout(heldOut, caveat), simulated.wanted);
       OutputRecorder examples = examples(network, file);

@@ -52,7 +52,8 @@ record SignalEvaluation(ExperimentDirectory directory, RecordingFile recording, 
     JobContext context = reporter.context();
     int trials = Math.ceilDiv(SignalScoring.MIN_BATCH_TRIALS, directory.files().tasks());
     SignalScoring.Result result = context.onHardware(directory, trials, source -> {
-      TestedNetwork network = TestedNetwork.open(source, new RestorePoint.Loop(weights.loop()), context.parallelism(), reporter::warn);
+      RestorePoint point = FitEvaluation.restorePoint(weights.loop());
+      TestedNetwork network = TestedNetwork.open(source, point, context.parallelism(), reporter::warn);
       return SignalScoring.score(network, directory.files(), estimates, recording, reporter);
     });
     ResultFiles.FIT.removeFrom(directory.path(), List.of(directory.path().resolve(ProvenanceFile.FIT_SUMMARY)));

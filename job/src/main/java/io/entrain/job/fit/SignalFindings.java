@@ -54,6 +54,10 @@ final class SignalFindings {
       document.note(
           "The units lead " + SafeText.list(score.ahead(), MAX_NAMES, SafeText::printableWords)
               + ", so the network gets these signals before they happen. They predict the activity, but need not cause it.");
+      score.leads().stream().limit(MAX_NAMES).forEach(
+          lead -> document.finding(
+              "Lead", Words.format("%.0f ms", lead.leadMs()), Tone.PLAIN,
+              Words.format("%s; read up to %.0f ms ahead", SafeText.printableWords(lead.signal()), lead.readMs())));
     }
     Table table = document.detail(
         Words.format("Bits per spike above the mean rates, in bins of %.0f ms of the held-out trials", score.binMs()), "MODEL", "SCORE",

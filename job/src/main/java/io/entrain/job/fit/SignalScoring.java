@@ -27,6 +27,7 @@ import io.entrain.training.TrialBatch;
 import io.entrain.training.experiment.ChoosableNeurons;
 import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.experiment.SignalCode;
 import io.entrain.training.experiment.SynapseCut;
 import io.entrain.training.experiment.TaskTables;
 import io.entrain.training.experiment.TransferFunctions;
@@ -115,8 +116,15 @@ final class SignalScoring {
     SignalScore score = new SignalScore(
         trials.size(), 1000 * timing.binWidthS(), psth.scores.bitsPerSpike(), glm.bitsPerSpike(), intact.bitsPerSpike(),
         units.hiddenCount() == 0 ? null : scoreWithoutRecurrence(), glm.minus(psth.scores), intact.minus(psth.scores), intact.minus(glm),
-        all.signals().layout().signals().stream().map(SignalLayout.Signal::name).toList(), model.signalsAhead());
+        all.signals().layout().signals().stream().map(SignalLayout.Signal::name).toList(), model.signalsAhead(), leads(model));
     return new Result(Optional.of(score), all);
+  }
+
+  private List<SignalScore.Lead> leads(SignalModel model) {
+    SignalCode code = network.experiment().tasks().getFirst().signals().orElseThrow().inputs().code();
+    List<String> names = code.layout().signals().stream().map(SignalLayout.Signal::name).toList();
+    return model.signalsAhead().stream().mapToInt(names::indexOf)
+        .mapToObj(signal -> new SignalScore.Lead(names.get(signal), model.leadMs(signal), Math.rint(1000 * code.aheadS(signal)))).toList();
   }
 
   /** The denoised PSTH of a fit, the GLM without signals, or their mean. Choosing among them in these trials favours the baseline. */

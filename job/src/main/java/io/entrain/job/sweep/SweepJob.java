@@ -78,6 +78,7 @@ public final class SweepJob implements SweepListener {
     request.check();
     Rewiring.refuseResult(request.directory, "sweep");
     CopiedNetwork.refuseTask(request.directory, "sweep");
+    CopiedNetwork.refuseSweep(request.directory);
     List<Combination> combinations = Combination.of(SweptParameter.ofOptions(request.set, request.seeds));
     int threads = SideBySide.networks(context, combinations.size(), () -> Sweep.sizes(request.directory, combinations));
     return context.withThreads(threads)

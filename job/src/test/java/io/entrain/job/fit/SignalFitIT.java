@@ -8,6 +8,7 @@ import static picocli.CommandLine.populateCommand;
 import io.entrain.ConvertOptions;
 import io.entrain.Entrain;
 import io.entrain.LearningCurve;
+import io.entrain.TrainOptions;
 import io.entrain.config.ConfigException;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.Json;
@@ -15,7 +16,9 @@ import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.glm.SignalFilter;
 import io.entrain.fit.method.FitMethod;
+import io.entrain.fit.method.FitSettings;
 import io.entrain.fit.signals.SignalScore;
+import io.entrain.fit.teacher.Teacher;
 import io.entrain.job.CompareJob;
 import io.entrain.job.CompareRatesJob;
 import io.entrain.job.EmbedJob;
@@ -275,11 +278,36 @@ class SignalFitIT {
     }
   }
 
+  private static FitJob.Result fitWithPulses(String name, Path source, int hidden, int batches, int threads, JobListener listener) {
+    FitRequest request = FitRequest.of(folder.resolve(name), source, SPEC.withInputs(Inputs.PULSES).withHidden(hidden));
+    return FitJob.run(request, FitSettings.parse("teacher_batches=" + batches), JobContext.local(threads, listener));
+  }
+
+  @Test
+  void shouldKeepTheWeightsOfATeacherWhateverTheThreadsKillsAndHeldOutSpikes() throws IOException {
+    JobListener killer = new JobListener() {
+      @Override
+      public void advanced(String phase, long done, long total) {
+        if (phase.equals(Teacher.PHASE) && 2 * done > total) {
+          throw new Kill();
+        }
+      }
+    };
+    SignalScore score = score(fitWithPulses("taught", recording, 8, 10, 2, JobListener.NONE));
+    Path changed = convert("other-spikes", 0.3, trial -> trial % 3 == 0);
+    assertThatThrownBy(() -> fitWithPulses("retaught", changed, 8, 10, 1, killer)).isInstanceOf(Kill.class);
+    fitWithPulses("retaught", changed, 8, 10, 1, JobListener.NONE);
+
+    assertThat(score(fitWithPulses("taught", recording, 8, 10, 2, killer))).as("a complete fit has no teacher").isEqualTo(score);
+    assertThatThrownBy(() -> fitWithPulses("taught", recording, 16, 10, 2, JobListener.NONE)).hasMessageContaining("hidden");
+    assertThatThrownBy(() -> Entrain.open(folder.resolve("taught")).train(TrainOptions.loops(1)))
+        .hasMessageContaining("copied from a teacher");
+    assertThat(folder.resolve("retaught/wpWeightIn.h5")).hasSameBinaryContentAs(folder.resolve("taught/wpWeightIn.h5"));
+  }
+
   @Test
   void shouldAccumulateClicksInHiddenNeurons() {
-    FitSpec spec = SPEC.withInputs(Inputs.PULSES).withLoops(100);
-    spec.hidden = 128;
-    SignalScore score = score(fit("pulses", recording, spec, 2, JobListener.NONE));
+    SignalScore score = score(fitWithPulses("pulses", recording, 128, 300, 2, JobListener.NONE));
     assertThat(score.networkGain().value()).isGreaterThan(0.7 * score.glmGain().value());
     assertThat(score.withoutRecurrence()).isLessThan(score.network() / 2);
   }

@@ -51,7 +51,7 @@ public final class Recipe {
           overrides.isEmpty() ? "" : "ENTRAIN_JAVA_OPTS=" + SafeText.shellWord("-D" + DesignOverrides.PROPERTY + "=" + overrides) + " ";
       commands.add(environment + command("fit", fitArguments(provenance, fit), settings));
       // The initialisation depends on the limit of loops, so a fit that was continued with another one is repeated in the same steps.
-      if (selection != null && !Objects.equals(selection.maxLoops(), fit.loops)) {
+      if (selection != null && selection.lastLoop() > 0 && !Objects.equals(selection.maxLoops(), fit.loops)) {
         commands.add("entrain fit " + COPY + " -n " + Objects.requireNonNullElse(selection.maxLoops(), selection.lastLoop()));
       }
       reachedLoop = selection == null ? 0 : selection.lastLoop();

@@ -90,6 +90,7 @@ final class FitMethods {
   List<String> training() {
     ExperimentConfig config = loaded.experiment();
     boolean coupled = stored.keepsCouplings();
+    int loops = Objects.requireNonNull(provenance.selection()).loop();
     RecordedUnits units = RecordedUnits.of(config);
     FitMethod.Description method = method().describe(stored.design(), units, this::parameter, isDenoised());
     Optional<String> imaging = NeuronAttributes.imaging(directory);
@@ -134,10 +135,12 @@ final class FitMethods {
             "these stimulations were simulated as currents in the stated direction, so the stimulated neurons did not have their "
                 + "recorded rates: " + String.join(", ", driven)),
         when(!predicted.isEmpty(), "the trials with these stimulations were not learned: " + String.join(", ", predicted)),
-        "the weights were then trained by recursive least squares (Arthur et al., 2023)"
-            + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing"),
+        when(
+            loops > 0,
+            "the weights were then trained by recursive least squares (Arthur et al., 2023)"
+                + when(config.dynamics().learning().guidance().loops() > 0, ", with teacher forcing")),
         method.caveat(),
-        "we used the weights after " + Objects.requireNonNull(provenance.selection()).loop() + " simulated trials",
+        when(loops > 0, "we used the weights after " + loops + " simulated trials"),
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
   }
 

@@ -12,7 +12,7 @@ const SignalScore = ({ answer, score }) => html`
   ${answer && html`<p class="caption" id="answer"><strong>${answer}</strong></p>`}
   ${score && html`<section class="cards" id="score">
     <${Card} value=${bits(score.network)}><b>Network:</b> bits per spike in ${score.trials} held-out single trials.<//>
-    <${Card} value=${bits(score.glm)}><b>GLM:</b> a regression on the signals, whose rates the network is to learn.<//>
+    <${Card} value=${bits(score.glm)}><b>GLM:</b> a regression on the signals, which adds up their effects.<//>
     <${Card} value=${bits(score.psth)}><b>PSTH:</b> the mean response in each condition.<//>
     <${DifferenceCard} name="GLM" difference=${score.network_minus_glm} /><${DifferenceCard} name="PSTH" difference=${score.network_gain} />
     ${score.without_recurrence != null && html`<${Card} value=${bits(score.without_recurrence)}>

@@ -6,10 +6,19 @@ import io.entrain.files.TextFile;
 import io.entrain.input.TaskInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /** What a network with the weights of a teacher refuses. They are its initial weights, and it has no checkpoint. */
 public final class CopiedNetwork {
+  private static final Pattern RULE = Pattern.compile("\"learning\" *: *\"teacher\"");
+
   private CopiedNetwork() {}
+
+  /** Whether a directory has been initialised with such weights. Like a checkpoint, they are the result of a training. */
+  public static boolean isIn(Path directory) {
+    Path stored = directory.resolve(ExperimentFiles.PARAMETERS);
+    return Files.isRegularFile(stored) && RULE.matcher(TextFile.read(stored)).find();
+  }
 
   /** Throws a {@link ConfigException} if the network has such weights. */
   public static void refuseTraining(Path directory, ExperimentConfig config) {
@@ -17,6 +26,14 @@ public final class CopiedNetwork {
       throw new ConfigException(
           directory + ": its weights are copied from a teacher (learning = teacher), and training by least squares would destroy them; "
               + "the network is complete, so test, perturb or export it");
+    }
+  }
+
+  /** A sweep trains its variants by least squares. */
+  public static void refuseSweep(Path directory) {
+    if (isIn(directory)) {
+      throw new ConfigException(
+          directory + ": its weights are copied from a teacher, but 'sweep' trains by least squares; make a fit for each value with `set`");
     }
   }
 

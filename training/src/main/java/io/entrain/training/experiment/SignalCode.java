@@ -28,6 +28,12 @@ public record SignalCode(SignalLayout layout, List<SignalFeatures> features) {
     return features.stream().anyMatch(each -> each.filter().isPresent());
   }
 
+  /** How far a signal is read ahead. */
+  public double aheadS(int signal) {
+    return features.stream().filter(each -> each.signal() == signal)
+        .mapToDouble(each -> each.filter().map(lags -> -lags.first() * SignalLayout.STEP_S).orElse(each.aheadS())).reduce(0, Math::max);
+  }
+
   public SignalCode select(Predicate<SignalFeatures> chosen) {
     return new SignalCode(layout, features.stream().filter(chosen).toList());
   }
