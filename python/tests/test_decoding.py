@@ -122,6 +122,21 @@ class DecodingTest(unittest.TestCase):
         self.assertEqual(network.readout.training_trials + network.readout.held_out_trials, 108)
         self.assertRegex(" ".join(network.notes), "cannot know choice.*without a value of choice")
 
+    def test_lets_the_mean_stand_for_a_unit_that_was_not_observed(self) -> None:
+        counts = COUNTS.astype(float)
+        counts[:40, :, 0] = np.nan
+        recording = entrain.convert(
+            counts, "partly.h5", TABLE, values="counts", source_bin=BIN_S, axes="trial,time,unit", by="side", folds=2)
+        network = entrain.fit("partly", recording, no_couplings=True, variability=False, readout="side", readout_windows=(0.2, 0.4))
+        assert network.readout
+        x = counts[:, 4:].sum(1)
+        known = (np.array(recording.trials.fold) == 2) & ~np.isnan(x[:, 0])
+        x[:40, 0] = np.average(x[known, 0], weights=np.where(RIGHT[known], 2, 1))
+        weights, _, accuracy = self.decode_side(x)
+        np.testing.assert_allclose(stored(network)[0][0], weights, atol=1e-5)
+        self.assertAlmostEqual(network.readout.held_out.value, accuracy)
+        self.assertIn("In 4 % of the recorded counts", " ".join(network.notes))
+
     def test_adds_a_readout_to_a_cross_validation(self) -> None:
         self.assertIsNone(entrain.cross_validate("study", self.recording, no_couplings=True, variability=False).readout)
         study = entrain.cross_validate("study", readout="side")
