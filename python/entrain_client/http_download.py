@@ -23,9 +23,10 @@ _TABLE_OR_FIGURE = r"(-page\d+)?\.(csv|pdf|svg|png)"
 _OF_COMPARISON = rf"comparison(-(variance|areas|sessions|variability|stimulations|changes))?{_TABLE_OR_FIGURE}|comparison-(rates|psths)\.h5"
 # The names of the files that go with the main file of a result, and what they add to the name of a perturbation.
 _DEPENDENT = {
-    "test.h5": r"intracellular\.h5|spikes\.(npz|nwb)|"
+    "test.h5": r"(intracellular|outputs)\.h5|spikes\.(npz|nwb)|"
     rf"test-((syninput|psth|raster|sources)-task\d+|population|weights|fit|correlation|explained|neurons){_TABLE_OR_FIGURE}",
     "comparison.csv": _OF_COMPARISON,
+    "fit.json": r"(readout|outputs)\.h5",
 }
 _OF_PERTURBATION = (
     rf"\.json|(-(verdicts|sessions|recovery|effects|areas|neurons|tasks))?{_TABLE_OR_FIGURE}|/intracellular\.h5|/spikes\.(h5|npz|nwb)|"

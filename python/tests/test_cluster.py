@@ -140,9 +140,9 @@ class WithoutEngineTest(unittest.TestCase):
 
     def test_leaves_no_file_beside_a_replaced_result(self) -> None:
         staging, target = self.folder / "staging", self.folder / "target"
-        fetched = ["test.h5", "perturbations/p.h5"]
+        fetched = ["test.h5", "fit.json", "perturbations/p.h5"]
         left = ["intracellular.h5", "test-psth-task1.csv", "perturbations/p/spikes.h5", "perturbations/p/comparison.csv"]
-        left.append("perturbations/dose-scan.txt")
+        left += ["perturbations/dose-scan.txt", "readout.h5", "outputs.h5"]
         kept = ["spikes.h5", "test-notes.csv", "perturbations/p-2.csv", "perturbations/p/notes.txt"]
         for folder, names, text in ((staging, fetched, "new"), (target, fetched + left + kept, "p")):
             for name in names:

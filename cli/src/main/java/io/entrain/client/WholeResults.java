@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Sees to it that all files of a result come from the side from which its main file comes. Only files that Entrain has written count.
@@ -52,7 +53,8 @@ record WholeResults(Path staging, Path directory) {
     List<Path> files = switch (name) {
       case TestResultsFile.NAME -> TestRunner.dependentFiles(folder);
       case "comparison.csv" -> ResultFiles.COMPARISON.in(folder);
-      case ProvenanceFile.FIT_SUMMARY -> ResultFiles.FIT.in(folder);
+      case ProvenanceFile.FIT_SUMMARY ->
+        Stream.of(ResultFiles.FIT, ResultFiles.READOUT, ResultFiles.OUTPUTS).flatMap(each -> each.in(folder).stream()).toList();
       case "sweep.csv" -> ResultFiles.SWEEP_FIGURE.in(folder);
       default -> BatchFolder.of(file).map(kind -> kind.dependentFiles(file)).orElse(List.of());
     };

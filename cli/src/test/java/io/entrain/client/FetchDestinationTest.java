@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.entrain.cluster.transfer.FileTree;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
+import io.entrain.hdf5.FileHeader;
+import io.entrain.hdf5.Hdf5Writer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,14 @@ class FetchDestinationTest implements TransferListener {
     fetch(SECOND, false);
     assertThat(names()).containsExactly(PERTURBATION, "spikes.npz", "test.h5");
     assertThat(folder.resolve("test.h5")).hasContent("second");
+  }
+
+  @Test
+  void shouldRemoveTheReadoutOfAFitThatNoLongerHasOne() throws IOException {
+    fetch(Map.of("fit.json", "with a readout"), false);
+    new Hdf5Writer(FileHeader.current("digest")).doubles("readout_weights", new double[1]).write(folder.resolve("readout.h5"));
+    fetch(Map.of("fit.json", "without"), false);
+    assertThat(names()).contains("fit.json").doesNotContain("readout.h5");
   }
 
   @Test
