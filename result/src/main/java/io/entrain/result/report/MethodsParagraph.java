@@ -40,6 +40,9 @@ final class MethodsParagraph {
       clauses.add("we simulated these perturbations: " + perturbations.stream().distinct().collect(Collectors.joining("; ")));
       clauses.add("their times count from " + origin(networks.getFirst()));
       clauses.add("effects of perturbations are differences between pairs of simulated trials with the same noise");
+      if (!fits.getFirst().readout().isEmpty()) {
+        clauses.add("their effect on the readout is the change in a decoder that was fitted without the perturbed units");
+      }
       clauses.add("they are properties of the model, and only recorded perturbation trials gave ranges for the brain");
     }
     return Optional.of(
