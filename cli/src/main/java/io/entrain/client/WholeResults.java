@@ -54,7 +54,7 @@ record WholeResults(Path staging, Path directory) {
       case TestResultsFile.NAME -> TestRunner.dependentFiles(folder);
       case "comparison.csv" -> ResultFiles.COMPARISON.in(folder);
       case ProvenanceFile.FIT_SUMMARY ->
-        Stream.of(ResultFiles.FIT, ResultFiles.READOUT, ResultFiles.OUTPUTS).flatMap(each -> each.in(folder).stream()).toList();
+          Stream.of(ResultFiles.FIT, ResultFiles.READOUT, ResultFiles.OUTPUTS).flatMap(each -> each.in(folder).stream()).toList();
       case "sweep.csv" -> ResultFiles.SWEEP_FIGURE.in(folder);
       default -> BatchFolder.of(file).map(kind -> kind.dependentFiles(file)).orElse(List.of());
     };
