@@ -81,13 +81,13 @@ final class ReadoutComparison {
   }
 
   private void addOutputs(boolean known) {
-    List<int[]> scored = byTask(trial -> !Double.isNaN(trial.squaredError()));
-    double variation = known ? reference.variation() : 0;
-    if (variation > 0) {
+    List<int[]> scored = byTask(Trial::isScored);
+    ToDoubleFunction<Trial> unexplained = reference.unexplained();
+    if (known && !scored.isEmpty() && !Double.isNaN(unexplained.applyAsDouble(alone.get(scored.getFirst()[0])))) {
       int trials = scored.stream().mapToInt(members -> members.length).sum();
       add(
           new Quantity(Measure.R2, ALL, ALL, ALL), reaches(reference.plan().wanted()::of), scored,
-          trial -> 1 - trials * trial.squaredError() / variation);
+          trial -> 1 - trials * unexplained.applyAsDouble(trial));
     }
     Estimate square = mean(byTask(_ -> true), pair -> meanSquare(alone.get(pair).outputs(), changed.get(pair).outputs()));
     double distance = Math.sqrt(square.mean());

@@ -51,6 +51,6 @@ public record ReadoutPlan(Readout readout, WantedOutputs wanted, float @Nullable
     return new ReadoutTrials.Trial(
         task, trial, inputTrial, ReadoutTrials.flat(outputs), choices, right,
         Readout.meansWhileAsked(outputs, Objects.requireNonNullElse(asked(task, trial), outputs)),
-        expected == null ? Double.NaN : ReadoutScore.squaredError(outputs, expected));
+        expected == null ? new double[0] : ReadoutScore.squaredErrors(outputs, expected));
   }
 }

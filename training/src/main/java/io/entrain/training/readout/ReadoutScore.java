@@ -1,8 +1,10 @@
 package io.entrain.training.readout;
 
 import io.entrain.attributes.Indices;
+import io.entrain.engine.linalg.Vectors;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param accuracies that of each decision
  * @param r2 the share of the variance of the wanted outputs, about the mean of each channel, that the outputs explain where they are asked;
- *     NaN if the wanted outputs do not vary
+ *     NaN if the wanted outputs do not vary. The channels of a task may have different units, so it is then the mean of their shares
  */
 public record ReadoutScore(List<Accuracy> accuracies, double r2) {
   /**
@@ -26,14 +28,16 @@ public record ReadoutScore(List<Accuracy> accuracies, double r2) {
 
   /** Both lists have an entry for each trial. */
   public static ReadoutScore of(Readout readout, List<float[][]> outputs, List<float[][]> wanted) {
+    double[] weights = errorWeights(readout, wanted);
     return of(
         readout, IntStream.range(0, outputs.size()).mapToObj(trial -> readout.choices(outputs.get(trial), wanted.get(trial))).toList(),
         wanted.stream().map(trial -> readout.choices(trial, trial)).toList(),
-        IntStream.range(0, outputs.size()).mapToDouble(trial -> squaredError(outputs.get(trial), wanted.get(trial))).sum(),
-        variation(wanted));
+        IntStream.range(0, outputs.size()).mapToDouble(trial -> Vectors.dot(weights, squaredErrors(outputs.get(trial), wanted.get(trial))))
+            .sum());
   }
 
-  static ReadoutScore of(Readout readout, List<int[]> made, List<int[]> right, double squaredError, double variation) {
+  /** {@code unexplained}: one minus R². */
+  static ReadoutScore of(Readout readout, List<int[]> made, List<int[]> right, double unexplained) {
     List<Accuracy> accuracies = new ArrayList<>();
     for (int index = 0; index < readout.decisions(); index++) {
       int decision = index;
@@ -54,7 +58,7 @@ public record ReadoutScore(List<Accuracy> accuracies, double r2) {
               ? new Accuracy(Double.NaN, Double.NaN, 0)
               : new Accuracy(sum / classes.size(), Math.sqrt(variance) / classes.size(), trials));
     }
-    return new ReadoutScore(accuracies, variation > 0 ? 1 - squaredError / variation : Double.NaN);
+    return new ReadoutScore(accuracies, 1 - unexplained);
   }
 
   /** The sets of trials that count equally in an accuracy. {@code right}: the right choice of each trial. */
@@ -65,26 +69,29 @@ public record ReadoutScore(List<Accuracy> accuracies, double r2) {
     return sets.filter(members -> members.length > 0).toList();
   }
 
-  /** The sum of the squared errors of a trial, where outputs are asked. */
-  public static double squaredError(float[][] outputs, float[][] wanted) {
-    double sum = 0;
+  /** For each channel, the sum of the squared errors of a trial, where outputs are asked. */
+  static double[] squaredErrors(float[][] outputs, float[][] wanted) {
+    double[] sums = new double[outputs[0].length];
     for (int time = 0; time < outputs.length; time++) {
-      for (int channel = 0; channel < outputs[time].length; channel++) {
+      for (int channel = 0; channel < sums.length; channel++) {
         double error = (double) outputs[time][channel] - wanted[time][channel];
-        sum += Double.isNaN(error) ? 0 : error * error;
+        sums[channel] += Double.isNaN(error) ? 0 : error * error;
       }
     }
-    return sum;
+    return sums;
   }
 
-  /** The sum of the squared distances of all wanted outputs from the mean of their channel. */
-  public static double variation(List<float[][]> wanted) {
-    double sum = 0;
-    for (int channel = 0; !wanted.isEmpty() && channel < wanted.getFirst()[0].length; channel++) {
-      double mean = asked(wanted, channel).average().orElse(0);
-      sum += asked(wanted, channel).map(value -> (value - mean) * (value - mean)).sum();
-    }
-    return sum;
+  /** What a squared error in each channel takes from the R² of some trials; all NaN if their wanted outputs do not vary. */
+  static double[] errorWeights(Readout readout, List<float[][]> wanted) {
+    double[] variations = Vectors.of(readout.channels().size(), channel -> {
+      DoubleSummaryStatistics values = asked(wanted, channel).summaryStatistics();
+      double mean = values.getAverage();
+      return values.getMin() < values.getMax() ? asked(wanted, channel).map(value -> (value - mean) * (value - mean)).sum() : 0;
+    });
+    long varying = Arrays.stream(variations).filter(variation -> variation > 0).count();
+    double all = Vectors.sum(variations);
+    return Arrays.stream(variations)
+        .map(own -> varying == 0 ? Double.NaN : !readout.isOfTask() ? 1 / all : own > 0 ? 1 / (varying * own) : 0).toArray();
   }
 
   private static DoubleStream asked(List<float[][]> wanted, int channel) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** The outputs and choices of simulated trials, task after task. */
@@ -24,9 +25,14 @@ public record ReadoutTrials(ReadoutPlan plan, List<Trial> trials) {
    * @param choices that of each decision, as {@link Readout#choices}
    * @param right the same for the wanted outputs
    * @param means the mean of each channel while it is asked, or over the whole trial if nothing says when that is
-   * @param squaredError the sum over all asked outputs; NaN if the wanted ones are not known
+   * @param squaredErrors for each channel, the sum over all asked outputs; empty if the wanted ones are not known
    */
-  public record Trial(int task, int number, int inputs, float[] outputs, int[] choices, int[] right, float[] means, double squaredError) {}
+  public record Trial(
+      int task, int number, int inputs, float[] outputs, int[] choices, int[] right, float[] means, double[] squaredErrors) {
+    public boolean isScored() {
+      return squaredErrors.length > 0;
+    }
+  }
 
   public Readout readout() {
     return plan.readout();
@@ -56,13 +62,14 @@ public record ReadoutTrials(ReadoutPlan plan, List<Trial> trials) {
         ? Optional.of(
             ReadoutScore.of(
                 readout(), trials.stream().map(Trial::choices).toList(), trials.stream().map(Trial::right).toList(),
-                trials.stream().mapToDouble(Trial::squaredError).filter(error -> !Double.isNaN(error)).sum(), variation()))
+                trials.stream().filter(Trial::isScored).mapToDouble(unexplained()).sum()))
         : Optional.empty();
   }
 
-  /** The {@link ReadoutScore#variation} of the wanted outputs of these trials. */
-  public double variation() {
-    return ReadoutScore.variation(trials.stream().map(this::wanted).toList());
+  /** What a scored trial, or its perturbed twin, takes from the R² of these trials; NaN if their wanted outputs do not vary. */
+  public ToDoubleFunction<Trial> unexplained() {
+    double[] weights = ReadoutScore.errorWeights(readout(), trials.stream().map(this::wanted).toList());
+    return trial -> Vectors.dot(weights, trial.squaredErrors);
   }
 
   /** The share of each label among the choices of a decision; NaN if no trial has chosen. */

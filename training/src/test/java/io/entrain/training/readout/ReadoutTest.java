@@ -89,6 +89,15 @@ class ReadoutTest {
   }
 
   @Test
+  void shouldCountEachChannelOfATaskEquallyWhateverItsUnit() {
+    Readout task = readout(new ReadoutWeights.Traces(100, new double[][] {{0, 0}}, new double[2]), ChoiceRule.NONE);
+    float[][] wanted = {{300, 0.125f}, {-300, -0.125f}};
+    float[][] outputs = {{300, 0}, {-300, 0}};
+
+    assertThat(ReadoutScore.of(task, List.<float[][]>of(outputs), List.<float[][]>of(wanted)).r2()).isEqualTo(0.5);
+  }
+
+  @Test
   void shouldReadWhatItHasWritten() {
     ExperimentFiles files = files(1);
     for (ReadoutFile written : List.of(
