@@ -3,10 +3,12 @@ package io.entrain.job.learning;
 import io.entrain.config.ConfigException;
 import io.entrain.recordings.TrialArray;
 import io.entrain.training.readout.ChoiceRule;
+import io.entrain.training.readout.Readout;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether the wanted outputs of a task are choices. */
@@ -27,7 +29,19 @@ final class Choices {
           "`choice` %s: needs %s, but `outputs` has %s"
               .formatted(given, rule == ChoiceRule.SIGN ? "one channel" : "several channels", wanted.shape()));
     }
+    if (rule != ChoiceRule.NONE && rightChoices(rule, wanted) < 2) {
+      throw new ConfigException(
+          "`choice` %s: all trials of `outputs` would have the same right choice; %s".formatted(
+              given,
+              rule == ChoiceRule.SIGN ? "ask for -1 in the trials of one alternative, and for 1 in the others" : "give each its channel"));
+    }
     return rule;
+  }
+
+  /** The number of alternatives that are right in any trial. */
+  private static long rightChoices(ChoiceRule rule, TrialArray wanted) {
+    return IntStream.range(0, wanted.trials().size()).mapToObj(wanted::rows).mapToInt(rows -> rule.choices(rows, rows)[0])
+        .filter(choice -> choice != Readout.NO_CHOICE).distinct().count();
   }
 
   /** Each trial must ask for at most one alternative: one sign of the only channel, or the highest value in one of the channels. */

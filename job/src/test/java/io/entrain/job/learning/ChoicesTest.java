@@ -47,4 +47,10 @@ class ChoicesTest {
     assertThatThrownBy(() -> Choices.rule("largest", wanted("NaN 1 / NaN -1"))).hasMessageContaining("needs several channels");
     assertThatThrownBy(() -> Choices.rule("sign", wanted("0 0 1 0 / 0 0 0 1"))).hasMessageContaining("needs one channel");
   }
+
+  @ParameterizedTest
+  @CsvSource({"sign, NaN 1 / NaN 2", "sign, NaN 0 / NaN 1", "largest, 5 1 5 0 / 5 0 5 1"})
+  void shouldRefuseARuleByWhichAllTrialsHaveTheSameRightChoice(String rule, String outputs) {
+    assertThatThrownBy(() -> Choices.rule(rule, wanted(outputs))).hasMessageContaining("the same right choice");
+  }
 }

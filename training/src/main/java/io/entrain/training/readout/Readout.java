@@ -71,12 +71,7 @@ public record Readout(
    * @param asked is NaN where no output is asked; null if this is not known. A decision at each time does not need it
    */
   public int[] choices(float[][] outputs, float @Nullable [][] asked) {
-    return switch (choice) {
-      case NONE -> new int[0];
-      case SIGN -> new int[] {asked == null ? NO_CHOICE : sign(meansWhileAsked(outputs, asked)[0])};
-      case LARGEST -> new int[] {asked == null ? NO_CHOICE : largest(meansWhileAsked(outputs, asked))};
-      case LARGEST_AT_EACH_TIME -> Arrays.stream(outputs).mapToInt(Readout::largest).toArray();
-    };
+    return choice.choices(outputs, asked);
   }
 
   /** The mean of each channel over the times at which it is asked; NaN if there are none. */
@@ -94,22 +89,5 @@ public record Readout(
       means[channel] = count == 0 ? Float.NaN : (float) (sum / count);
     }
     return means;
-  }
-
-  private static int sign(float value) {
-    return value > 0 ? 1 : value < 0 ? 0 : NO_CHOICE;
-  }
-
-  /** Values that are all equal, such as wanted outputs that are all 0, name no channel. */
-  private static int largest(float[] values) {
-    int best = NO_CHOICE;
-    boolean differ = false;
-    for (int channel = 0; channel < values.length; channel++) {
-      if (!Float.isNaN(values[channel])) {
-        differ |= best != NO_CHOICE && values[channel] != values[best];
-        best = best == NO_CHOICE || values[channel] > values[best] ? channel : best;
-      }
-    }
-    return differ ? best : NO_CHOICE;
   }
 }
