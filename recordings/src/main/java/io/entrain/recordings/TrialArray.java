@@ -30,6 +30,10 @@ public record TrialArray(int steps, int channels, List<float[]> trials) {
   private static final long MAX_NUMBERS = 200_000_000;
   private static final int MAX_LISTED = 12;
 
+  /** An array with one of these names is not taken for the other side of a task. */
+  private static final String INPUTS = "inputs";
+  private static final List<String> ROLES = List.of(INPUTS, "outputs", "wanted");
+
   /**
    * Reads the array with the name of an option from a file of NumPy, MATLAB or HDF5, or the only array that the file has. Its axes are
    * (trial, time, channel) or (trial, time), as the program that wrote it shows them.
@@ -56,7 +60,11 @@ public record TrialArray(int steps, int channels, List<float[]> trials) {
           file.path(), "has the arrays " + SafeText.list(all.stream().map(NamedArray::name).toList(), MAX_LISTED, SafeText::printable),
           "must have one that is called " + name + ", or only one array");
     }
-    return candidates.getFirst().readable();
+    NamedArray chosen = candidates.getFirst();
+    if (ROLES.contains(chosen.last()) && chosen.last().equals(INPUTS) != name.equals(INPUTS)) {
+      throw new DataFileException(file.path(), "has only the array " + chosen.last(), "must have one that is called " + name);
+    }
+    return chosen.readable();
   }
 
   private static TrialArray of(NamedArray array) throws IOException {
