@@ -31,6 +31,7 @@ public final class ReadoutRows {
 
   private static final String AT_CHANCE = "at chance";
   private static final int MAX_ROWS_BY_CONDITION = 60;
+  private static final double MIN_USUAL_OUTPUT = 0.01;
 
   private final ReadoutEffect effect;
   private final Readout readout;
@@ -87,7 +88,7 @@ public final class ReadoutRows {
       case AT_CHANCE -> "The effect on the %s is not known: %s is at chance in held-out recorded trials, wherever it could change."
           .formatted(decoder, effect.main() == Route.SPARED ? "without the perturbed units, it" : "it");
       case ZERO_BY_CONSTRUCTION -> subject + "change of the " + name(main)
-          + " is zero by construction: no spike that the perturbation can affect is read.";
+          + " is zero by construction: it depends on no spike that the perturbation can affect.";
       case MEASURED -> subject + name(main) + measured(main) + deletion(main) + ".";
     };
   }
@@ -213,7 +214,13 @@ public final class ReadoutRows {
   }
 
   private static String value(Measure measure, double value) {
-    return measure.isShare() ? Words.percent(value) : Words.number("%.3f", value);
+    return measure.isShare() ? Words.percent(value) : Words.number("%" + decimals(measure, value), value);
+  }
+
+  /** Three decimals, or more if an output in small units needs them for two digits. */
+  private static String decimals(Measure measure, double size) {
+    boolean small = measure != Measure.R2 && size != 0 && Math.abs(size) < MIN_USUAL_OUTPUT;
+    return "." + (small ? 1 - (int) Math.floor(StrictMath.log10(Math.abs(size))) : 3) + "f";
   }
 
   private String change(Route route, Quantity quantity) {
@@ -232,11 +239,12 @@ public final class ReadoutRows {
     if (measure.isShare() && mean == 0 && error == 0) {
       return "0 in all pairs"; // an error of 0 would claim that more pairs cannot differ either
     }
+    String decimals = decimals(measure, error > Math.abs(mean) ? error : mean);
     return switch (measure) {
       case ACCURACY, SHARE -> Words.withError("%+.1f", 100 * mean, 100 * error) + " points";
       case SWITCHED -> Words.percent(mean, error);
-      case DISTANCE -> Words.withError("%.3f", mean, error);
-      case R2, OUTPUT -> Words.withError("%+.3f", mean, error);
+      case DISTANCE -> Words.withError("%" + decimals, mean, error);
+      case R2, OUTPUT -> Words.withError("%+" + decimals, mean, error);
     };
   }
 }

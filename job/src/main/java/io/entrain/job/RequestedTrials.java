@@ -137,7 +137,7 @@ record RequestedTrials(ExperimentDirectory directory, Optional<ReadoutPlan> read
   int trials(@Nullable Integer asked, int usual) {
     if (asked != null && asked < count && areGiven()) {
       throw new ConfigException(
-          "`ntrials` = %d: would leave out some of the %d trials of `inputs`; give fewer of them".formatted(asked, count));
+          "`ntrials` %d: would leave out some of the %d trials of `inputs`; give fewer of them".formatted(asked, count));
     }
     return asked != null ? asked : count > 0 ? count : usual;
   }

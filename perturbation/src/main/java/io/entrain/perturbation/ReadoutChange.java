@@ -86,7 +86,7 @@ public record ReadoutChange(Route route, Quantity quantity, Status status, Estim
       case SHARE -> "share of choice " + of;
       case SWITCHED -> "share of switched choices";
       case R2 -> "R\u00b2 of the outputs";
-      case DISTANCE -> "r.m.s. change of outputs";
+      case DISTANCE -> "r.m.s. change, whole trial";
       case OUTPUT -> readout.channels().size() == 1 ? "mean output" : "mean of output " + of;
     };
   }
