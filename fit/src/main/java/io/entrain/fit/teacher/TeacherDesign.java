@@ -15,7 +15,6 @@ import io.entrain.config.ConfigException;
 public record TeacherDesign(
     long seed, int neurons, Recurrence recurrence, int batches, double tauMs, double leadInMs, double externalInput, double learningRate) {
   private static final int BATCHES = 2000;
-  private static final int BATCHES_WITHOUT_RECURRENCE = 500;
   private static final double TAU_MS = 100;
   private static final double LEARNING_RATE = 0.01;
 
@@ -25,8 +24,7 @@ public record TeacherDesign(
   }
 
   public static TeacherDesign of(long seed, int neurons, Recurrence recurrence) {
-    int batches = recurrence == Recurrence.NONE ? BATCHES_WITHOUT_RECURRENCE : BATCHES;
-    return new TeacherDesign(seed, neurons, recurrence, batches, TAU_MS, TAU_MS, 0, LEARNING_RATE);
+    return new TeacherDesign(seed, neurons, recurrence, BATCHES, TAU_MS, TAU_MS, 0, LEARNING_RATE);
   }
 
   public TeacherDesign withBatches(int count) {

@@ -22,6 +22,7 @@ import java.util.Objects;
 public record TaskSettings(
     String inputs, String outputs, int step, boolean dale, long seed, int neurons, int batches, String heldOut, String choice,
     List<String> inputNames, List<String> outputNames) {
+  private static final int CONTROL_DIVISOR = 4;
 
   static TaskSettings of(TrainTaskRequest request, TaskData data, long seed) {
     int batches = Objects.requireNonNullElse(request.batches, TeacherDesign.of(seed, request.neurons, Recurrence.FREE).batches());
@@ -48,7 +49,6 @@ public record TaskSettings(
 
   /** A network without recurrence has far fewer weights, and needs fewer batches. */
   TeacherDesign control() {
-    TeacherDesign usual = TeacherDesign.of(seed, neurons, Recurrence.NONE);
-    return usual.withBatches(Math.min(batches, usual.batches()));
+    return TeacherDesign.of(seed, neurons, Recurrence.NONE).withBatches(Math.ceilDiv(batches, CONTROL_DIVISOR));
   }
 }
