@@ -18,7 +18,7 @@ final class SmallTasks {
 
   static StepSeries series(int channels, double stepMs, double lengthMs, Formula formula) {
     return new StepSeries(channels, stepMs, IntStream.range(0, TRIALS).mapToObj(trial -> {
-      float[] values = new float[(int) (lengthMs / stepMs) * channels];
+      float[] values = new float[channels * (int) (lengthMs / stepMs)];
       for (int i = 0; i < values.length; i++) {
         int step = i / channels;
         values[i] = (float) formula.at(trial, (step + 1) * stepMs, i % channels);
