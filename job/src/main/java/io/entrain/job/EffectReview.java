@@ -63,7 +63,7 @@ final class EffectReview {
     if (results.bins().measured() == TimeBins.Period.AFTER) {
       return new RecordedEffects(results, Map.of(), Reason.ENDS_IN_STIMULUS);
     }
-    if (results.checkpointLoop() == 0 || !Identifiability.learnedRecording(stored.path())) {
+    if (!Identifiability.hasLearnedRecording(stored, results.checkpointLoop())) {
       return new RecordedEffects(results, Map.of(), Reason.NO_RECORDING);
     }
     boolean isMissed = recording.isEmpty() && !stimulations.isEmpty();

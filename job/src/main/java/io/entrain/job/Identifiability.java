@@ -121,7 +121,7 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
    * @param loop checkpoint that is used; 0: the untrained network
    */
   public static Optional<Warning> warning(StoredNetwork network, int loop) {
-    return loop == 0 || !learnedRecording(network.path())
+    return !hasLearnedRecording(network, loop)
         ? Optional.empty()
         : read(network).warning(loop);
   }
@@ -129,6 +129,11 @@ public record Identifiability(List<CheckpointScore> scores, String reason) {
   /** Whether a network has learned recorded rates. */
   static boolean learnedRecording(Path directory) {
     return Files.exists(directory.resolve(ExperimentFiles.RATES));
+  }
+
+  /** Whether the weights of a loop have learned a recording. The initial ones have if they are those of a teacher. */
+  static boolean hasLearnedRecording(StoredNetwork network, int loop) {
+    return (loop > 0 || network.config().dynamics().learning().rule().hasCopiedWeights()) && learnedRecording(network.path());
   }
 
   /** The score of the checkpoint of a loop; empty if it was not compared. */

@@ -310,6 +310,9 @@ class SignalFitIT {
     SignalScore score = score(fitWithPulses("pulses", recording, 128, 300, 2, JobListener.NONE));
     assertThat(score.networkGain().value()).isGreaterThan(0.7 * score.glmGain().value());
     assertThat(score.withoutRecurrence()).isLessThan(score.network() / 2);
+    PerturbRequest perturb = populateCommand(new PerturbRequest(), folder.resolve("pulses").toString(), "--silence", "50%", "-n", "2");
+    assertThat(Json.of(PerturbJob.run(perturb, JobContext.local(1, JobListener.NONE)).document()).toString())
+        .contains("not determined by this recording");
   }
 
   @Test
