@@ -113,10 +113,11 @@ final class TaskDocument {
       String name = "output " + Axis.shortened(data.outputNames()).get(channel);
       panels.add(Panel.around("", Axis.of("time (ms)", 0, (double) data.wanted().steps() * stepMs), name, series));
     }
+    int batches = Math.max(record.losses().length, record.controlLosses().length);
     List<Series> losses = List.of(
         curve("error of the teacher", Colours.DARK_GREY, record.losses()),
         curve("error without recurrence", Colours.PALE_GREY, record.controlLosses()));
-    panels.add(Panel.fromZero("", Axis.of("batch", 0, record.losses().length).withWholeTicks(), "error / variance", losses));
+    panels.add(Panel.fromZero("", Axis.of("batch", 0, batches).withWholeTicks(), "error / variance", losses));
     return Figure.of(
         ResultFiles.TASK_FIGURE, "Outputs of single trials, and the training", "seed " + summary.settings().seed(),
         Grid.of(2, ROW_PT, List.of(), panels));

@@ -22,7 +22,6 @@ import java.util.Objects;
 public record TaskSettings(
     String inputs, String outputs, int step, boolean dale, long seed, int neurons, int batches, String heldOut, String choice,
     List<String> inputNames, List<String> outputNames) {
-  private static final int CONTROL_DIVISOR = 4;
 
   static TaskSettings of(TrainTaskRequest request, TaskData data, long seed) {
     int batches = Objects.requireNonNullElse(request.batches, TeacherDesign.of(seed, request.neurons, Recurrence.FREE).batches());
@@ -47,8 +46,8 @@ public record TaskSettings(
     return TeacherDesign.of(seed, neurons, dale ? Recurrence.DALE : Recurrence.FREE).withBatches(batches);
   }
 
-  /** A network without recurrence has far fewer weights, and needs fewer batches. */
+  /** A shorter training of the control would credit recurrence with too much. */
   TeacherDesign control() {
-    return TeacherDesign.of(seed, neurons, Recurrence.NONE).withBatches(Math.ceilDiv(batches, CONTROL_DIVISOR));
+    return TeacherDesign.of(seed, neurons, Recurrence.NONE).withBatches(batches);
   }
 }
