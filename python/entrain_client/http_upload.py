@@ -23,7 +23,8 @@ def provide_all(cluster: ControlApi, given: str, send_as: Optional[str], setting
     if fits and not has_work(Path(given)):
         name = _provide_for_fit(cluster, given, send_as, job)
     else:
-        name = _provide(cluster, given, send_as, init=fits or job.get("kind") in ("sweep", "embed", "train-task") or bool(settings.get("init_tasks")))
+        makes_network = fits or job.get("kind") in ("sweep", "embed", "train-task")
+        name = _provide(cluster, given, send_as, init=makes_network or bool(settings.get("init_tasks")))
     for field in jobs.file_fields(job):
         file = job[field]
         job[field] = _held(cluster, file, name) or _send_file(cluster, file, _folder_of(file))

@@ -33,6 +33,7 @@ final class ShortOutputs {
   }
 
   static void task(JobConsole console, TrainTaskJob.Result result, Path directory) {
+    console.screen.logTo(directory.resolve("train-task.log"));
     List<Path> figures = console.draw(result.document().files(), directory);
     console.show(result.document(), directory, figures.isEmpty() ? Map.of() : Map.of("Figure", figures.getFirst()));
     console.screen.result(result.json());
