@@ -199,6 +199,11 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals, T
     return true;
   }
 
+  /** Whether a new network gets the weights of a teacher, and no loops of training. */
+  default boolean copiesWeights() {
+    return false;
+  }
+
   /** Whether the recorded neurons have outgoing synapses. Without these, a network has neither couplings nor cell types. */
   default boolean connectsRecordedUnits() {
     return true;

@@ -39,6 +39,11 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
   }
 
   @Override
+  public boolean copiesWeights() {
+    return true;
+  }
+
+  @Override
   public SignalCode code(SignalModel model) {
     return model.presentValues(DELAY_S);
   }

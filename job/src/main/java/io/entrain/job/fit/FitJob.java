@@ -185,9 +185,6 @@ public final class FitJob {
     boolean validates = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses(); // a validation compares means over trials
     TrainJob.Request training = new TrainJob.Request(directory.path(), validates ? options : options.withoutValidation(), true);
     boolean copied = directory.loaded().experiment().dynamics().learning().rule().hasCopiedWeights();
-    if (copied && request.spec.loops != null) {
-      reporter.warn("`nloops` has no effect: with pulses and signals, the weights are copied from a teacher, and no loops are trained.");
-    }
     if (!copied && !plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }

@@ -81,6 +81,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
   /** {@code known}: the options of the trained network. */
   private Prepared resume(FitSpec known) {
     Path directory = request.directory;
+    requireNoLoops(CopiedNetwork.isIn(directory));
     Integer fold = known.fold;
     int scoredFold = fold == null ? Objects.requireNonNullElse(request.spec.fold, defaultFold()) : fold;
     FitSpec readout = request.spec.over(FitPlan.read(directory).map(FitPlan::spec).orElse(new FitSpec()));
@@ -96,6 +97,12 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     plan.repeatWarnings(Stage.ESTIMATION, reporter);
     plan.repeatWarnings(Stage.CALIBRATION, reporter);
     return new Prepared(plan, fold == null ? OptionalInt.empty() : OptionalInt.of(fold), scoredFold);
+  }
+
+  private void requireNoLoops(boolean copied) {
+    if (copied && request.spec.loops != null) {
+      throw new ConfigException("`nloops`: with pulses and signals, the weights are copied from a teacher, without loops; leave this out");
+    }
   }
 
   private boolean hasParameters() {
@@ -119,6 +126,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
     MethodOptions options = MethodOptions.of(inputs, recording.session());
     options.requireSupported(request.spec);
+    requireNoLoops(options.method().copiesWeights());
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
     FitSpec spec = options.resolved(given).withFold(fold).withInputs(inputs)
         .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));

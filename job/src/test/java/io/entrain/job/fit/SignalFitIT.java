@@ -300,6 +300,10 @@ class SignalFitIT {
 
     assertThat(score(fitWithPulses("taught", recording, 8, 10, 2, killer))).as("a complete fit has no teacher").isEqualTo(score);
     assertThatThrownBy(() -> fitWithPulses("taught", recording, 16, 10, 2, JobListener.NONE)).hasMessageContaining("hidden");
+    for (String name : List.of("taught", "looped")) {
+      FitRequest looped = FitRequest.of(folder.resolve(name), recording, SPEC.withInputs(Inputs.PULSES).withHidden(8).withLoops(10));
+      assertThatThrownBy(() -> FitJob.run(looped, JobContext.local(1, JobListener.NONE))).hasMessageContaining("`nloops`");
+    }
     assertThatThrownBy(() -> Entrain.open(folder.resolve("taught")).train(TrainOptions.loops(1)))
         .hasMessageContaining("copied from a teacher");
     assertThat(folder.resolve("retaught/wpWeightIn.h5")).hasSameBinaryContentAs(folder.resolve("taught/wpWeightIn.h5"));
