@@ -33,7 +33,7 @@ class Scan:
     (``target``), the ``current``, ``shift_ms`` or ``strength``, the times ``from_s`` and ``to_s``, and in a cross-validation the ``fold``
     and the ``seed``.
 
-    ``readout``: a table with the same first columns, and the ``effects`` of each :class:`ReadoutEffect`; None without a readout.
+    ``readout``: a table with the same first columns, and the name and ``effects`` of each :class:`ReadoutEffect`; None without a readout.
     """
 
     def __init__(self, effects: Sequence[Tuple[Record, PerturbationResults]]) -> None:
@@ -223,7 +223,8 @@ def _read_network(folder: Path, name: str, aligned: alignment.Alignment) -> List
 
 
 def _readout_table(effects: Sequence[Tuple[Record, PerturbationResults]]) -> Optional[Record]:
-    parts = [(Record(name=effect.name, **fit, **_variables(effect)), effect.readout.effects) for fit, effect in effects if effect.readout]
+    parts = [(Record(name=effect.name, **fit, **_variables(effect), readout=effect.readout.name), effect.readout.effects)
+             for fit, effect in effects if effect.readout]
     if not parts:
         return None
     sizes = [len(changes.route) for _, changes in parts]
