@@ -43,7 +43,8 @@ final class TaskDocument {
   static Optional<String> failure(Summary summary) {
     return Optional.of(
         "The network has not learned this task: it explains less than half of the variance of the wanted outputs. Check that the inputs "
-            + "determine them, and that they change no faster than in about 100 ms. More trials or `batches` may help.")
+            + "determine them, and that they change no faster than in about 100 ms. An input that hardly varies beside its "
+            + "largest value is lost, so subtract offsets and clip outliers. More trials or `batches` may help.")
         .filter(_ -> number(summary.network().r2()) < MIN_R2);
   }
 
