@@ -7,8 +7,9 @@ package io.entrain.fit.teacher;
 final class Schedule {
   private static final int WARM_UP_BATCHES = 50;
 
-  /** With this loss, a training takes its usual number of batches. */
-  private static final double USUAL_LOSS = 0.025;
+  /** Between these losses, a training takes its usual number of batches. More would only teach it the noise of its trials. */
+  private static final double MIN_USUAL_LOSS = 0.025;
+  private static final double MAX_USUAL_LOSS = 0.1;
   private static final double MAX_SPEED = 3;
   private static final double MIN_SPEED = 1.0 / 3;
 
@@ -48,7 +49,8 @@ final class Schedule {
   /** Goes on after a batch with this loss. */
   void advance(double loss) {
     recentLoss += LOSS_GAIN * ((loss < 1 ? loss : 1) - recentLoss);
-    position += Math.clamp(USUAL_LOSS / Math.max(recentLoss, Double.MIN_NORMAL), minSpeed, maxSpeed);
+    double usualLoss = Math.clamp(recentLoss, MIN_USUAL_LOSS, MAX_USUAL_LOSS);
+    position += Math.clamp(usualLoss / Math.max(recentLoss, Double.MIN_NORMAL), minSpeed, maxSpeed);
     batches++;
   }
 }
