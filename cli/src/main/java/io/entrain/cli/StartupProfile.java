@@ -63,6 +63,7 @@ final class StartupProfile {
         run("quickstart", directory.resolve("example").toString(), "--recording", "-n", "10");
         initialise(directory, MEDIUM);
         run("train", args[1], "-n", "4");
+        trainTask(directory);
       }
       default -> throw new IllegalArgumentException(args[0]);
     }
@@ -95,6 +96,19 @@ final class StartupProfile {
         IntStream.range(0, counts.length / 10).filter(at -> counts[at] > 0).mapToObj(at -> at % UNITS + "," + at / 20_000.0)
             .collect(Collectors.joining("\n", "unit,time\n", "\n")));
     run("convert", spikes.toString(), directory.resolve("spikes.h5").toString());
+  }
+
+  /** Trains a small network to repeat its input. */
+  private static void trainTask(Path directory) throws IOException {
+    Path arrays = directory.resolve("task.npz");
+    AtomicFile.write(arrays, channel -> {
+      NpzWriter npz = new NpzWriter(channel);
+      npz.begin("values", ElementType.INT32, TRIALS, BINS, 1);
+      npz.put(IntStream.range(0, TRIALS * BINS).map(at -> at / BINS % 2 * 2 - 1).toArray());
+      npz.finish();
+    });
+    String file = arrays.toString();
+    run("train-task", directory.resolve("task").toString(), "--inputs", file, "--outputs", file, "--neurons", "64", "--batches", "300");
   }
 
   /** Asks a server that knows no runs. */
