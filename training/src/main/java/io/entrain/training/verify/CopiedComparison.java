@@ -26,8 +26,9 @@ public final class CopiedComparison {
   private static Optional<ExperimentDirectory> open(CheckpointLocation location) {
     return location instanceof CheckpointLocation.InDirectory(Path path, RestorePoint.Latest _)
         && new CheckpointStore(path, "").highestLoop().isEmpty() // checkpoints are compared whatever their parameter file is like
-        ? ExperimentDirectory.ifInitialised(path).filter(each -> each.loaded().experiment().dynamics().learning().rule().hasCopiedWeights())
-        : Optional.empty();
+            ? ExperimentDirectory.ifInitialised(path)
+                .filter(each -> each.loaded().experiment().dynamics().learning().rule().hasCopiedWeights())
+            : Optional.empty();
   }
 
   private static List<String> differences(ExperimentDirectory first, ExperimentDirectory second) {
