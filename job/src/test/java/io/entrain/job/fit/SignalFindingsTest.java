@@ -22,7 +22,7 @@ class SignalFindingsTest {
   void shouldSayFirstIfTheNetworkIsBehindItsGlmByTwoPairedErrors(double glm, double network, double error, String first, String later) {
     SignalScore score = new SignalScore(
         60, 20, 0, glm, network, null, new Difference(glm, 0.02), new Difference(network, 0.02), new Difference(network - glm, error),
-        List.of("flicker"), List.of());
+        List.of("flicker"), List.of(), List.of());
 
     assertThat(SignalFindings.answer(score)).startsWith(first).contains(later);
   }
@@ -31,8 +31,8 @@ class SignalFindingsTest {
   @CsvSource({"0.5, 1", "0.01, 0"})
   void shouldNameALeadOnlyIfTheSignalsAddSomething(double gain, int notes) {
     Difference difference = new Difference(gain, 0.02);
-    SignalScore score =
-        new SignalScore(60, 20, 0, gain, gain, null, difference, difference, new Difference(0, 0.02), List.of("hand"), List.of("hand"));
+    SignalScore score = new SignalScore(
+        60, 20, 0, gain, gain, null, difference, difference, new Difference(0, 0.02), List.of("hand"), List.of("hand"), List.of());
     Document document = Document.of("", "");
 
     SignalFindings.addTo(document, score, FitMethod.named("tiled").withSignals().orElseThrow());
