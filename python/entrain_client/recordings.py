@@ -315,8 +315,8 @@ class FittedNetwork(Experiment):
         """Bits per spike in held-out single trials. None if the network has learned no signals, or if it was trained since.
 
         It has the scores ``psth``, ``glm``, ``network`` and ``without_recurrence``, and the differences ``glm_gain``, ``network_gain`` and
-        ``network_minus_glm``, each with a ``value`` and an ``error``. ``leads`` lists each ``signal`` that the units lead, by ``lead_ms``,
-        and that the network gets up to ``read_ms`` early.
+        ``network_minus_glm``, each with a ``value`` and an ``error``. ``leads`` lists each time series that the units lead: its ``signal``,
+        its ``lead_ms``, and ``read_ms``, up to which the network gets it early.
         """
         return self._fit.get("signals") if self._state("fit.json") == "current" else None
 

@@ -125,18 +125,28 @@ public final class SignalModel {
     return new SignalFeatures(Kind.EVENT, history.signal(), history.columns(), List.of(), 0, aheadS, 1, scale);
   }
 
-  /** How far the units lead a signal; 0 if the regression does not read it ahead. For events, it is the first lag of their filter. */
+  /** How far the units lead a signal; 0 if the regression does not read it ahead. Without tuning curves, it is only a bound. */
   public int leadMs(int signal) {
     return leadsMs.get()[signal];
   }
 
+  /** Whether the lead is measured. That of events is only known not to exceed the first lag of their filter. */
+  public boolean measuresLead(int signal) {
+    return !coarseTuning(signal).features().isEmpty();
+  }
+
+  private SignalCode coarseTuning(int signal) {
+    return used.select(each -> each.signal() == signal && FeatureChoice.isCoarseTuning(each));
+  }
+
   private int[] findLeads() {
-    return IntStream.range(0, code.layout().signals().size()).map(signal -> {
-      SignalCode curves = used.select(each -> each.signal() == signal && FeatureChoice.isCoarseTuning(each));
-      return used.aheadS(signal) == 0 || curves.features().isEmpty()
-          ? (int) Math.round(1000 * used.aheadS(signal))
-          : LeadSearch.leadMs(curves, sessions.stream().map(SessionTrials::trials).toList(), neurons);
-    }).toArray();
+    List<List<SignalTrial>> ofSessions = sessions.stream().map(SessionTrials::trials).toList();
+    return IntStream.range(0, code.layout().signals().size())
+        .map(
+            signal -> used.aheadS(signal) > 0 && measuresLead(signal)
+                ? LeadSearch.leadMs(coarseTuning(signal), ofSessions, neurons)
+                : (int) Math.round(1000 * used.aheadS(signal)))
+        .toArray();
   }
 
   /** The names of the signals that the units lead, so that they are read before they happen. */

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param glmGain the GLM minus the PSTH
  * @param networkGain the network minus the PSTH
  * @param ahead the signals that the network gets before they happen, because the units lead them
- * @param leads those of these signals; empty in the results of earlier releases
+ * @param leads those of the time series among them, which in a cross-validation all fits must have found; empty in the results of
+ *     earlier releases
  */
 public record SignalScore(
     int trials, double binMs, double psth, double glm, double network, @Nullable Double withoutRecurrence, Difference glmGain,
@@ -75,6 +76,7 @@ public record SignalScore(
   private static List<Lead> meanLeads(List<SignalScore> fits) {
     return fits.stream().flatMap(fit -> fit.leads.stream())
         .collect(Collectors.groupingBy(Lead::signal, LinkedHashMap::new, Collectors.toList())).values().stream()
+        .filter(leads -> leads.size() == fits.size())
         .map(leads -> new Lead(leads.getFirst().signal, Vectors.mean(leads, Lead::leadMs), Vectors.mean(leads, Lead::readMs))).toList();
   }
 

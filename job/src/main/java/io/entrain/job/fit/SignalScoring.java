@@ -123,7 +123,7 @@ final class SignalScoring {
   private List<SignalScore.Lead> leads(SignalModel model) {
     SignalCode code = network.experiment().tasks().getFirst().signals().orElseThrow().inputs().code();
     List<String> names = code.layout().signals().stream().map(SignalLayout.Signal::name).toList();
-    return model.signalsAhead().stream().mapToInt(names::indexOf)
+    return model.signalsAhead().stream().mapToInt(names::indexOf).filter(model::measuresLead)
         .mapToObj(signal -> new SignalScore.Lead(names.get(signal), model.leadMs(signal), Math.rint(1000 * code.aheadS(signal)))).toList();
   }
 
