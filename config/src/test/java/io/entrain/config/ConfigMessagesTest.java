@@ -146,6 +146,7 @@ class ConfigMessagesTest {
             + "or a class name with its package, or the path of a .java file (entrain.conf:1)",
         "task_args { a = 1 } | task_args = { ... }: applies only if choose_task is a class or a .java file (entrain.conf:1)",
         "LX = -5 | LX = -5: must not be negative (entrain.conf:1)",
+        "learning = teacher, guidance = 0.2 | guidance = 0.2: has no effect with learning = teacher; leave it out (entrain.conf:1)",
         "PScale = 16384 | PScale = 16384: must be 1 unless PPrecision is int16 or int32 (entrain.conf:1)",
         "PPrecision = int16, PScale = 0 | "
             + "PScale = 0: must be 1 to 1638, so that P does not exceed the format (entrain.conf:1)",

@@ -22,6 +22,8 @@ public enum ConfigTemplate {
   SETTLING,
   /** A network with hidden neurons that generates a recording after pulses, in place of {@link #RECORDING} and {@link #EVENTS}. */
   PULSES,
+  /** Least squares with teacher forcing, a part of {@link #PULSES}. */
+  GUIDED,
   /** Input neurons that follow the signals of each trial, to be added to {@link #EVENTS} or {@link #PULSES}. */
   SIGNALS,
   /** A balanced network in which a recording is embedded. */

@@ -26,8 +26,8 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
   private static final double DECAY_MS = 70;
   /** The synapses delay a signal by about so much. */
   private static final double DELAY_S = 0.05;
-  /** The parameters of least squares need a penalty, although nothing uses it. */
-  private static final double PENALTY = 1;
+  private static final String LEARNING =
+      "learning = teacher # the weights are copied from a rate network, so 'entrain train' does not change them";
   private static final double LEAD_IN_MS = 60;
 
   /** With signals, tiled inputs would refuse most of these parameters, too. */
@@ -56,8 +56,7 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
   @Override
   public String parameters(NetworkRequest request, SignalModel model) {
     int hidden = Objects.requireNonNullElse(request.hidden(), PulseParameters.USUAL_HIDDEN);
-    return PulseParameters.text(request, new PulseParameters.Choices(hidden, 0, DECAY_MS, LEAD_IN_MS, "0", PENALTY, ""))
-        + "\nlearning = teacher # the weights are copied from a rate network, so 'entrain train' does not change them\n";
+    return PulseParameters.text(request, new PulseParameters.Choices(hidden, 0, DECAY_MS, LEAD_IN_MS, "0", LEARNING, ""));
   }
 
   @Override

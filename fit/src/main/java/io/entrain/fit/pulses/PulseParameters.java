@@ -52,9 +52,10 @@ public final class PulseParameters {
    *
    * @param sources the number of recorded neurons with outgoing synapses
    * @param jitter the argument of that name of {@link EventPulses}
+   * @param learning the lines with the parameters of learning
    * @param mixtures the pairs of conditions whose pulses are mixed in training
    */
-  public record Choices(int hidden, int sources, double decayMs, double leadInMs, String jitter, double penalty, String mixtures) {}
+  public record Choices(int hidden, int sources, double decayMs, double leadInMs, String jitter, String learning, String mixtures) {}
 
   private PulseParameters() {}
 
@@ -66,7 +67,8 @@ public final class PulseParameters {
     int hidden = Objects.requireNonNullElseGet(request.hidden(), () -> defaultHidden(rates.neurons(), totalMs, decayMs));
     double penalty = design.penalties().recurrent() * rates.tasks() * rates.rows() / decayMs;
     String mixtures = mixtures(rates.table().firstConditions(rates.tasks()));
-    return text(request, new Choices(hidden, Math.min(MAX_SOURCES, rates.neurons()), decayMs, LEAD_IN_MS, "0.6", penalty, mixtures));
+    String learning = ConfigTemplate.GUIDED.text(Map.of("penalty", ParameterTexts.rounded(penalty, 2))).stripTrailing();
+    return text(request, new Choices(hidden, Math.min(MAX_SOURCES, rates.neurons()), decayMs, LEAD_IN_MS, "0.6", learning, mixtures));
   }
 
   public static String text(NetworkRequest request, Choices choices) {
@@ -84,7 +86,7 @@ public final class PulseParameters {
     values.put("bin", ParameterTexts.ms(rates.rowMs()));
     values.put("decay", ParameterTexts.ms(choices.decayMs));
     values.put("count", String.valueOf(EventPulses.neurons(events.stream().map(Event::timesMs).toList()) + request.signals()));
-    values.put("penalty", ParameterTexts.rounded(choices.penalty, 2));
+    values.put("learning", choices.learning);
     values.put("mixtures", choices.mixtures);
     values.put("external", "0");
     ExperimentConfig config =
