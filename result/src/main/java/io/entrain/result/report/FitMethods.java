@@ -9,6 +9,7 @@ import io.entrain.fit.decoding.DecodedVariable.Kind;
 import io.entrain.fit.decoding.DecodingScore;
 import io.entrain.fit.method.FitMethod;
 import io.entrain.fit.network.CouplingOutcome;
+import io.entrain.fit.signals.SignalScore;
 import io.entrain.input.TimeCourse;
 import io.entrain.input.TrialCurrents;
 import io.entrain.recordings.ConvertedRecording;
@@ -117,6 +118,7 @@ final class FitMethods {
         method.inputs(),
         method.hiddenNeurons(),
         method.targets(),
+        SignalScore.read(directory.resolve(ProvenanceFile.FIT_SUMMARY)).map(FitMethods::signalsAhead).orElse(""),
         coupled
             ? "recurrent weights were initialised with couplings, estimated from the residuals of single trials by lasso regression"
             : when(method().connectsRecordedUnits(), withoutCouplings()),
@@ -142,6 +144,15 @@ final class FitMethods {
         method.caveat(),
         when(loops > 0, "we used the weights after " + loops + " simulated trials"),
         TrialCurrentsFile.read(files).map(currents -> variability(currents.timeCourse(), imaging.isPresent())).orElse(""));
+  }
+
+  private static String signalsAhead(SignalScore score) {
+    List<String> signals = score.ahead().stream()
+        .map(
+            name -> name + score.leads().stream().filter(lead -> lead.signal().equals(name)).findFirst()
+                .map(lead -> " (by up to " + ValueText.plain(lead.readMs()) + " ms)").orElse(""))
+        .toList();
+    return when(!signals.isEmpty(), "the network received these signals before they happened: " + String.join(", ", signals));
   }
 
   private boolean isPooled() {
