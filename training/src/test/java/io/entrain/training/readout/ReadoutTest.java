@@ -90,7 +90,8 @@ class ReadoutTest {
 
   @Test
   void shouldCountEachChannelOfATaskEquallyWhateverItsUnit() {
-    Readout task = readout(new ReadoutWeights.Traces(100, new double[][] {{0, 0}}, new double[2]), ChoiceRule.NONE);
+    Traces weights = new Traces(100, new double[][] {{0, 0}}, new double[2]);
+    Readout task = new Readout("", List.of("large", "small"), new double[] {10, 20}, weights, ChoiceRule.NONE, List.of(), List.of());
     float[][] wanted = {{300, 0.125f}, {-300, -0.125f}};
     float[][] outputs = {{300, 0}, {-300, 0}};
 
