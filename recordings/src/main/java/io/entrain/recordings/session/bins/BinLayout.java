@@ -17,12 +17,12 @@ import io.entrain.recordings.session.reading.ReadingLog;
 import io.entrain.recordings.session.reading.ReadingOptions;
 import io.entrain.recordings.session.reading.ReadingOptions.Values;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.Arrays;
 
 /**
  * The meaning of a file with binned activity. Its trials have clocks of their own, which begin at 0, if the table has an axis for them and
