@@ -50,7 +50,11 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
 
   @Override
   public Experiment complete(Draft draft, SignalModel model, DesignOverrides settings, ProgressListener progress) {
-    return SignalTeacher.complete(draft, model, code(model), settings.count(TEACHER_BATCHES), progress);
+    return SignalTeacher.complete(draft, model, code(model), batches(settings), progress);
+  }
+
+  static int batches(DesignOverrides settings) {
+    return settings.count(TEACHER_BATCHES);
   }
 
   @Override

@@ -104,7 +104,8 @@ class FitMethodTest {
         new NetworkTraits(false, false, 0, true, List.of(LIGHT)));
     List<FitDesign> designs =
         FitMethod.all().stream().flatMap(method -> networks.stream().map(network -> method.design(network, settings))).toList();
-    return List.of(designs, Pulses.hiddenDesign(settings), parametersWithTiming(settings), sessionGroups(settings));
+    return List.of(
+        designs, Pulses.hiddenDesign(settings), PulsedSignals.batches(settings), parametersWithTiming(settings), sessionGroups(settings));
   }
 
   private static String parametersWithTiming(DesignOverrides settings) {
