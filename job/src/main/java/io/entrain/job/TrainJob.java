@@ -28,8 +28,8 @@ public final class TrainJob implements TrainingListener {
    */
   public record Result(List<LoopSummary> loops, boolean complete, Backend backend, List<Warning> warnings) implements JobEvent {}
 
-  /** Training begins. */
-  public record Started(Request request) implements JobEvent {}
+  /** Training begins. With {@code copiedWeights}, a fit passes this stage without any loops. */
+  public record Started(Request request, boolean copiedWeights) implements JobEvent {}
 
   private final Request request;
   private final Reporter reporter;
@@ -54,7 +54,7 @@ public final class TrainJob implements TrainingListener {
     ExperimentConfig config = directory.loaded().experiment();
     CopiedNetwork.refuseTraining(request.directory(), config);
     Backend backend = HardwareChoice.backend(reporter.context(), directory, 0);
-    reporter.report(new Started(request));
+    reporter.report(new Started(request, false));
     reporter.advanced(Reporter.TRAINING, 0, request.options().loops());
     List<LoopSummary> loops = context.trainer().train(request, backend, context.threadsFor(config), this);
     return new Result(loops, isComplete(loops), backend, reporter.warnings());

@@ -188,7 +188,7 @@ public final class FitJob {
     if (!copied && !plan.isComplete(FitPlan.Stage.EVALUATION)) {
       return TrainJob.run(training, directory, reporter.context());
     }
-    reporter.report(new TrainJob.Started(training));
+    reporter.report(new TrainJob.Started(training, copied));
     return new TrainJob.Result(List.of(), true, Backend.processors(), List.of());
   }
 }
