@@ -38,6 +38,12 @@ public final class EarlierResults {
     return summary;
   }
 
+  /** Upgrades the score of signals in {@code fit.json}, which had no leads before 0.10.0. Modifies it, and returns it. */
+  public static JsonNode signalScore(JsonNode score) {
+    score.withArrayProperty("leads");
+    return score;
+  }
+
   /**
    * The loop of the weights in a comparison without {@code comparison.json}, as before 0.5.0. It is the one that the fit has scored.
    *

@@ -1,6 +1,7 @@
 package io.entrain.fit.signals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.config.upgrade.EarlierResults;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.files.Json;
 import java.nio.file.Path;
@@ -21,8 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param glmGain the GLM minus the PSTH
  * @param networkGain the network minus the PSTH
  * @param ahead the signals that the network gets before they happen, because the units lead them
- * @param leads those of the time series among them, which in a cross-validation all fits must have found; empty in the results of
- *     earlier releases
+ * @param leads those of the time series among them, which in a cross-validation all fits must have found
  */
 public record SignalScore(
     int trials, double binMs, double psth, double glm, double network, @Nullable Double withoutRecurrence, Difference glmGain,
@@ -36,14 +36,10 @@ public record SignalScore(
    */
   public record Lead(String signal, double leadMs, double readMs) {}
 
-  public SignalScore {
-    leads = Objects.requireNonNullElse(leads, List.of());
-  }
-
   /** The score in the summary of a fit; empty if it has none. */
   public static Optional<SignalScore> read(Path summary) {
     return Json.readExact(summary, JsonNode.class).filter(json -> json.hasNonNull("signals"))
-        .map(json -> Json.read(json.get("signals"), SignalScore.class));
+        .map(json -> Json.read(EarlierResults.signalScore(json.get("signals")), SignalScore.class));
   }
 
   /** The scores in the summaries of several fits; empty unless each has one. */
