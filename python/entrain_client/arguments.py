@@ -3,7 +3,7 @@
 import os
 import re
 from pathlib import Path
-from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple, Union
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple, Union
 
 import h5py
 import numpy as np
@@ -209,13 +209,18 @@ def seconds(given: object) -> Optional[float]:
     return round(float(found[1]) * SECONDS[found[2]], 9) if found and found[2] in SECONDS else None
 
 
+def _is_several(given: object) -> bool:
+    """Arrays and quantities say themselves whether they have an axis."""
+    return getattr(given, "ndim", isinstance(given, Iterable)) > 0
+
+
 def windows(name: str, given: Any) -> Union[str, List[str], None]:
     """One window or several, each as a beginning and an end, or as a text such as ``0s:0.5s``."""
     if given is None or isinstance(given, str):
         return given
     listed = [given]
     if isinstance(given, (list, tuple)):
-        if all(":" in each if isinstance(each, str) else np.ndim(each) > 0 for each in given):
+        if all(":" in each if isinstance(each, str) else _is_several(each) for each in given):
             listed = list(given)
     elif data.array(name, given).values.shape[1:] == (2,):
         ends = _values(name, given)
