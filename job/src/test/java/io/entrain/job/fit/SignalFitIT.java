@@ -302,7 +302,8 @@ class SignalFitIT {
     assertThatThrownBy(() -> fitWithPulses("taught", recording, 16, 10, 2, JobListener.NONE)).hasMessageContaining("hidden");
     for (String name : List.of("taught", "looped")) {
       FitRequest looped = FitRequest.of(folder.resolve(name), recording, SPEC.withInputs(Inputs.PULSES).withHidden(8).withLoops(10));
-      assertThatThrownBy(() -> FitJob.run(looped, JobContext.local(1, JobListener.NONE))).hasMessageContaining("`nloops`");
+      assertThatThrownBy(() -> FitJob.run(looped, FitSettings.parse("teacher_batches=10"), JobContext.local(1, JobListener.NONE)))
+          .hasMessageContaining("`nloops`");
     }
     assertThatThrownBy(() -> Entrain.open(folder.resolve("taught")).train(TrainOptions.loops(1)))
         .hasMessageContaining("copied from a teacher");
