@@ -154,7 +154,7 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
 
   @Override
   default Optional<String> whyNoCouplings() {
-    return Optional.of("with signals, it learns the rates of a GLM, without couplings, and many other networks would generate them");
+    return Optional.of("with signals, it learns firing rates without couplings, and many other networks would generate them");
   }
 
   @Override
