@@ -10,6 +10,7 @@ from typing import Any, Dict
 import numpy as np
 
 import entrain_client as entrain
+from entrain_client import command
 
 # One of two channels has a pulse, and its output is to be 1 after 0.6 s.
 SIDES = np.eye(2)[np.arange(100) % 2][:, None]
@@ -40,6 +41,13 @@ class TaskTest(unittest.TestCase):
         opened = entrain.open(self.network.directory)
         assert isinstance(opened, entrain.TaskNetwork)
         self.assertEqual((opened.score, opened.control, opened.seed), (self.network.score, self.network.control, 1))
+
+    def test_should_print_the_brief_result_of_a_terminal(self) -> None:
+        folder = self.network.directory.parent
+        np.savez(folder / "task.npz", inputs=INPUTS, outputs=WANTED)
+        options = "--inputs task.npz --outputs task.npz --neurons 64 --batches 10 --no-plot --output brief".split()
+        printed = subprocess.check_output([command.ready(), "train-task", "brief", *options], cwd=folder, text=True)
+        self.assertIn("held-out trials", printed)
 
     def test_should_solve_the_task_after_an_export(self) -> None:
         for trial in 1, 2:
