@@ -24,7 +24,7 @@ import java.util.Set;
  */
 final class ExperimentRules {
   private static final List<String> TIME_CONSTANTS = List.of("tau_bale", "tau_bali", "tau_meme", "tau_memi");
-  private static final List<String> LEAST_SQUARES =
+  private static final List<String> RLS_PARAMETERS =
       List.of("penlambda", "penlamFF", "penmu", "guidance", "guided_loops", "noise_in_error");
   private static final Set<ParameterKind> CHOICES = Set.of(ParameterKind.CHOICE, ParameterKind.CHOICE_OR_PLUGIN, ParameterKind.BOOLEAN);
 
@@ -50,7 +50,7 @@ final class ExperimentRules {
     covariance(experiment.numerics().covariance(), experiment.dynamics().learning().bounds());
     rows(experiment.numerics());
     if (experiment.dynamics().learning().rule().hasCopiedWeights()) {
-      LEAST_SQUARES.forEach(key -> require(requirements.isDefault(key), key, "has no effect with learning = teacher; leave it out"));
+      RLS_PARAMETERS.forEach(key -> require(requirements.isDefault(key), key, "has no effect with learning = teacher; leave it out"));
     }
     new TimeRules(requirements).check(experiment.time(), experiment.dynamics().cell().refracMs());
     new NetworkRules(requirements).check(experiment);

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user wants to be decoded.
+ * The options of a decoder: its variable and its time windows.
  *
  * @param name a column of the trials, or a signal
  * @param windows in which spikes are counted: for a column, relative to the event that the trials are aligned to, and for a signal, to

@@ -6,7 +6,7 @@ import static io.entrain.training.readout.Readout.meansWhileAsked;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** How the outputs of a trial become choices. A decision is an occasion for a choice, of which a trial may have several. */
+/** The decision rule that turns the outputs of a trial into choices. A trial has no decision, one, or one at each output time. */
 public enum ChoiceRule {
   /** The outputs are continuous, and there is no decision. */
   NONE,
