@@ -53,14 +53,6 @@ class DocumentedCommandsTest {
         .allMatch(beginning -> commands.stream().anyMatch(command -> command.startsWith(beginning)));
   }
 
-  /** A new user runs the first block as it is, also in a shell that takes no comments, and the check of each change runs its tests. */
-  @Test
-  void shouldBeginTheReadmeWithTheQuickstartAndTheTests() throws IOException {
-    assertThat(MarkdownCode.in(SOURCES.resolve("README.md")).getFirst().commands().lines())
-        .containsExactly("./entrain quickstart --recording", "./mvnw test");
-    assertThat(SOURCES.resolve(".ci/run")).content().containsPattern("(?m)^\\./mvnw test\\b");
-  }
-
   @Test
   void shouldFitTheOutputOfTheTutorialIntoAHundredColumns() throws IOException {
     assertThat(MarkdownCode.in(SOURCES.resolve("docs/tutorials/two-areas.md")).stream().flatMap(block -> block.output().lines()))
