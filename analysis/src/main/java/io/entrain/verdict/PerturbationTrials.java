@@ -28,7 +28,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the trials of one session determine of the effects of a perturbation. docs/explanation/validation.md shows how the rules fare. */
+/**
+ * What the trials of one session determine of the effects of a perturbation. docs/explanation/validation.md shows how the rules fare.
+ *
+ * <p>Each recorded mean has Student's 95 % interval from the variance within the conditions, and the two margins add in quadrature. Neurons
+ * that were not observed in these trials are left out, if they are at most a fifth of the group. An estimated range needs agreement in 40
+ * simulated pairs. Its sampling noise, and the recorded margin divided by the lost fraction of the rate, add in quadrature, and it ends
+ * where the recorded rate would be 0.
+ *
+ * <p>The trials that would determine an effect give a 95 % interval of a tenth of the rate on either side, if they vary like the
+ * undisturbed ones, and if there are at least as many of those. In a pooled network, this is the number for the session with most neurons
+ * of the group.
+ */
 public final class PerturbationTrials {
   /** Recorded neurons count as silenced if they lose this fraction of their rate. */
   private static final double MIN_SILENCING = 0.8;

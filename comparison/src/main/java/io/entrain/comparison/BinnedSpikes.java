@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each bin counts only the trials in which the neuron was observed then. A series has as many trials as its poorest bin, and the sums
  * and changes of the other bins are scaled to this number.
+ *
+ * <p>With overlap, the noise of the mean over the bins is multiplied by rho / (1 - f), where a spike lies in rho trials of the task, and
+ * successive trials share the fraction f of their window.
  */
 final class BinnedSpikes {
   private final SpikeTrains spikes;

@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
 /**
  * Finds the fluctuations that neurons share, at a cost that is linear in their number.
  *
+ * <p>They are the principal components of the standardised counts that exceed the Marchenko-Pastur limit, shrunk as by Donoho et al.
+ * (2018).
+ *
  * @param standardised the fluctuations, {@code [neuron][sample]}; those of a neuron have a square sum of 1, unless all are 0
  */
 public record FactorAnalysis(double[][] standardised) {

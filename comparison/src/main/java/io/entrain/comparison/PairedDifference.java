@@ -20,6 +20,12 @@ import java.util.stream.IntStream;
  * <p>The terms of the recorded trials are taken at the noisy n, and those of the simulated trials at the noisy y, so each sum has the
  * product of both noises. It stays in the simulated ones, and is taken out of the others with a sample of the noise of n.
  *
+ * <p>In each of the h held-out trials of a task, the deviations d of the counts from their mean give 2 sum(d (n - b - D (b - mean b))) /
+ * sqrt(h (h - 1)), where D is the difference of the scores. The m training trials add the same terms without that of D, with h / m times
+ * their variance. Each of s simulated trials, or an antithetic pair of them, gives 2 sum(e (y - n)) / sqrt(s (s - 1)) for its deviations e;
+ * the sum of these squares counts as at least that of independent neurons. The terms of overlapping trials add their covariances. The error
+ * of D is the root of the sum of all squares, divided by the explainable variance.
+ *
  * @param firstTrial the number of the first trial of this task among all scored trials
  * @param gain what the deviation of each scored trial from the mean adds to the variance that the network explains beyond the baseline
  * @param signal what it adds to the explainable variance, with the baseline in place of the true response

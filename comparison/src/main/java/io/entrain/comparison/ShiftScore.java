@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Whether the response of a network follows an event: its scores in the recorded response, aligned to the event, as fractions of the
  * variance.
  *
+ * <p>Nothing is concluded if the standard error exceeds 15 points, or if a larger loss is within two standard errors of that limit.
+ *
  * @param shiftMs how much earlier and later than usual the event came
  * @param error the standard error that the simulated trials give the difference between the usual score and one of the others
  */

@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
  * How much spike counts vary from trial to trial, and how much of that the neurons share: in a network and in a recording. The cost is
  * linear in the number of neurons.
  *
+ * <p>Pooled sessions are averaged by their numbers of neurons that count. A session with fewer than four counts only for the Fano factor.
+ *
  * @param neurons the number of those that count: they fire at more than 1 Hz in the training trials, and were observed throughout
  * @param windowMs the time in which spikes are counted
  */

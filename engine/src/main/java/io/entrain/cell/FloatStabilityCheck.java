@@ -8,7 +8,13 @@ import io.entrain.config.CellEquations.State;
 import java.util.Arrays;
 import java.util.List;
 
-/** Refuses cells that are written as equations if a variable becomes so fast during a trial that its steps are unstable, or fire. */
+/**
+ * Refuses cells that are written as equations if a variable becomes so fast during a trial that its steps are unstable, or fire.
+ *
+ * <p>This is so if a time constant that depends on the state falls below half of dt; or below dt, and a step crosses the threshold only
+ * because it overshoots. It is measured for one variable after the other, in every 29th step, and also at an equilibrium over which a step
+ * leaps, because a derivative that saturates hides its time constant elsewhere.
+ */
 final class FloatStabilityCheck {
   /** The relative change of a variable from which its slope is computed. It is far above the rounding errors. */
   private static final float SHIFT = 1f / 256;

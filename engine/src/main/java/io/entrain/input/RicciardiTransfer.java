@@ -20,6 +20,10 @@ import org.hipparchus.analysis.solvers.BracketingNthOrderBrentSolver;
  * targets are the same on every machine.
  *
  * <p>Immutable; safe for several threads. Inputs (mu, sigma, VT, Vr) are in the unit of the threshold.
+ *
+ * <p>Without static synapses, and unless {@code learning} is {@code original}, the threshold is higher by 0.5826 sigma sqrt(h), where h =
+ * dt / tau, because the simulation misses crossings between steps (Broadie et al. 1997). If h exceeds 0.02, sigma is divided by sqrt(1 -
+ * h/2), and for voltage noise multiplied by 1 - h.
  */
 public final class RicciardiTransfer implements TransferFunction {
   /** Highest permitted rate, Hz. No neuron fires faster, and far above this rate the inverse is inaccurate. */

@@ -11,6 +11,9 @@ import java.util.stream.IntStream;
 /**
  * Measures a {@link Recovery}. Activity is projected on the coding direction of each condition, its deviation from the mean over the
  * conditions, which comes from other trials. A change that all conditions share has no effect. Trials are {@code [task][trial]}.
+ *
+ * <p>There is no final value if the stimulus follows the perturbation, or if the number of spikes that a feed-forward neuron has left
+ * depends on the condition; for pulses, by more than half.
  */
 final class RecoveryMeter {
   /** The conditions differ as long as their squared distance has this fraction of its largest value after the perturbation. */

@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 /**
  * Writes and reads the file with all perturbations of a table. Its dataset {@code scanned} has their names. The groups {@code 1}, {@code 2}
  * and so on have the content of a {@link PerturbationResultsFile} each, and the verdicts and warnings as JSON in the text {@code review}.
+ *
+ * <p>The attributes {@code spikes_sha256} and {@code intracellular_sha256} of a group tell whether the kept trials in the folder of its
+ * perturbation are still those of the row.
  */
 public final class ScanFile {
   private static final String NAMES = "scanned";

@@ -16,6 +16,10 @@ import java.util.function.ToDoubleFunction;
 /**
  * Simulates the transfer functions of the neurons of a network. Neurons share one if they have nearly the same noise, and respond alike to
  * a series of inputs; so nothing needs to be known about the parameters of a cell model. The result does not depend on the threads.
+ *
+ * <p>Static synapses add an Ornstein-Uhlenbeck current with the variance and the correlation time that independent spikes would cause.
+ * Spikes are counted for 0.5 to 2 s, so slow adaptation has about the effect that it has in the network. Where a fit limits a current in
+ * units of the threshold, the unit of a simulated cell is the current that raises its rate from 4 to 50 Hz.
  */
 public final class SimulatedTransfers {
   /** The steps of single neurons for one function, and for all functions together. */

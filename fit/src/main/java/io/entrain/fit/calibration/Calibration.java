@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The pilot runs also validate the couplings, with the trials that are learned: see {@link CouplingFallback}. This class decides which
  * networks are tried; its caller simulates them.
+ *
+ * <p>If the last run is clearly worse than the one before it, the network of that earlier run is taken. Pooled sessions without
+ * stimulations are calibrated separately if the runs simulate the initial weights.
  */
 public final class Calibration {
   /** So many trials measure the variance that a trial current causes to about 10 %. */

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * <p>Nothing determines the size of the current, since the weights make up for it. By convention, the relative change of the rate of the
  * stimulated neurons is proportional to the change of the input that the rates of their neighbours imply. Stimulations of the same neurons
  * can then share their weights. The change in a predicted stimulation follows from the learned ones by their {@link DoseResponse}.
+ *
+ * <p>If one stimulation of some neurons is a current, so are all of their stimulations with a direction, unless only predicted ones need
+ * it.
  */
 public final class StimulationCurrents {
   /** Rates show a stimulation if their relative change in its direction is at least this fraction of that of the neighbours. */

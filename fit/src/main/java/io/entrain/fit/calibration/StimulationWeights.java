@@ -23,6 +23,8 @@ import java.util.function.IntPredicate;
  *
  * <p>p_s is the pattern of stimulation s, and {@link StimulatedNeuron} fits the coefficients c_i of neuron i. A weight
  * that would get the opposite sign of a given cell type is fixed at 0, and the coefficients are fitted again (active-set method).
+ *
+ * <p>The pattern is p_sj = dr_js / (r_j + 2 Hz), where dr_js is the change of the mean spike trace r_j of a stimulated neuron.
  */
 public final class StimulationWeights {
   /** Added to mean rates, so that nearly silent neurons get no large weights, 1/ms. */

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
  * <pre>change = s (I(wanted rate) - I(simulated rate))</pre>
  *
  * <p>I is the inverse of the transfer function, and s the step size. The error of the mean rate is removed in full.
+ *
+ * <p>That error is less noisy, and is first shrunk towards that of similar neurons.
  */
 final class TargetCorrection {
   private static final double STEP_SIZE = 0.5;

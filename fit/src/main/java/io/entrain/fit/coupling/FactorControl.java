@@ -9,6 +9,9 @@ import java.util.List;
 /**
  * A model of single trials without connections: the neurons follow a few shared factors. The earlier spikes of the others predict a neuron
  * all the same, because they reveal these factors.
+ *
+ * <p>The factors are found in the training trials, in windows of 200 ms, and estimated from the traces of the other neurons. The best of
+ * traces of 20, 60 and 180 ms counts.
  */
 final class FactorControl {
   /** The factors are found in the counts of so many bins. */

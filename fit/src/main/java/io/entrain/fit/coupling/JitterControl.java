@@ -15,6 +15,9 @@ import java.util.function.IntFunction;
  *
  * <p>Weights predict this part wherever rates drift, however irregularly, since the training trials have the same drift. They also predict
  * the responses to the events of overlapping trials, which come at other times in each trial, so the PSTH includes these.
+ *
+ * <p>These responses count 1.5 times, because the PSTH blurs them, and more if the residuals of the nine nearest held-out trials show
+ * stronger ones.
  */
 final class JitterControl {
   /** 240 ms, in which a synapse has most of its effect. */

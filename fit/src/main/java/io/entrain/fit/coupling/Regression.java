@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The regression of neurons on the spike traces of others, at a time constant. The sources of a neuron are those for which its covariances
  * have errors. Safe for several threads.
+ *
+ * <p>The penalty of a coupling with the standard error e is e max(1, e / c), where c = 0.3 rate tau / (1 + rate / 25 Hz) is a typical
+ * coupling onto the neuron.
  */
 final class Regression {
   /** Two neurons that were observed together in fewer trials get no coupling. */

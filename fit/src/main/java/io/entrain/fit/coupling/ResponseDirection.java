@@ -8,6 +8,10 @@ import java.util.Optional;
 /**
  * The direction of a stimulation, as far as it is stated or the rates show it.
  *
+ * <p>The rates show it if those of the stimulated neurons change by 3 standard errors. Unless these neurons are given as excitatory, the
+ * relative change of the others in their areas must also be below a quarter of theirs in this direction, by 2 standard errors. Whole areas
+ * that fall silent count as silenced.
+ *
  * @param stated what the user has said
  * @param stimulated the change of the mean rate of the stimulated neurons, as a fraction of their undisturbed rate
  * @param neighbours the same for their {@link LocalCircuit}; empty if there are none

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
  * Where in each bin a regression reads its features. A filter lets the rate change within a bin, so the expected count is a sum over parts
  * of the bin. Without a filter, only its centre is read.
  *
+ * <p>With one rate for each bin, a filter would overshoot between the centres of the bins, where the network has to follow it.
+ *
  * @param samples the number of times in a bin at which the features are read
  * @param parts the number of rates in a bin, each of which follows from the mean features of its samples
  */

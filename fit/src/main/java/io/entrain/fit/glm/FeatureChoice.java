@@ -13,7 +13,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Lists the features that a regression may use. Each comes coarse and fine, so that their penalties choose the resolution. */
+/**
+ * Lists the features that a regression may use. Each comes coarse and fine, so that their penalties choose the resolution.
+ *
+ * <p>The features are quadratic B-splines. A time series with two channels gets splines of both together, and conditions get their own
+ * copies of the smaller sets. A time series also enters with three delays, and with four leads if these add 3 % to what the signals
+ * explain.
+ */
 final class FeatureChoice {
   /** A motor area leads a movement, so a time series is also read ahead. */
   private static final double AHEAD_S = 0.25;

@@ -17,6 +17,14 @@ import java.util.stream.Stream;
 /**
  * Gives a signal a temporal filter if the residuals of a GLM follow it. The signal and the bins decide how fine the filter is, and the
  * residuals which lags it spans.
+ *
+ * <p>A filter, and then its lead, must add 3 % to what is explained, beyond five standard errors. It replaces the delays and leads of its
+ * signal, unless these add 3 % to it. Its fine cosines are a quarter of a bin apart, or the lag at which the autocorrelation of the
+ * signal's changes falls to half, whichever is longer.
+ *
+ * <p>The cosines of Pillow et al. (2008) widen with the lag, which would blur a brief response after 240 ms. These are equally wide, and
+ * are affordable because a linear test of the residuals first finds their range. The test has a ridge penalty, without which a range of
+ * lags extrapolates a smooth signal to a response outside of it.
  */
 final class FilterChoice {
   /** A filter has at most so many cosines in a bin. */

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * Regresses the partial residuals of the units of one session on cosines over all lags of one or two channels. A partial residual z is
  * what these channels add to the log rate in the GLM, plus the relative error of the GLM. So it does not matter how the GLM has divided a
  * response among its tuning curves, delayed copies and filters, nor which lags it has left out.
+ *
+ * <p>The weights of the GLM itself would be poor filters: all units share their lags and penalties, so each unit has noise where another
+ * one responds. The delayed copies of a slow signal give a comb, and a tuning curve gives a spike at lag 0.
  */
 final class FilterRegression {
   /** The noise is measured between at most so many groups of consecutive trials. */

@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
  * Builds the filter of a unit from smooth lobes, and adds one only if it stands out of the noise (orthogonal least squares). A ridge
  * regression would leave noise at all lags, which looks like responses. The data are X'X and X'z of the cosines of one or two channels, in
  * each of some groups of trials.
+ *
+ * <p>A lobe is a peak, a biphasic lobe or a step. Of lobes that fit about equally well, the widest is taken.
  */
 final class Lobes {
   /** A lobe must exceed so many standard errors, because the best of some hundred is taken. */

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * <p>Each condition has its own sequence of tiled responses, so that no condition needs weights that cancel those of another. Tonic neurons
  * provide the constant current that sets the mean rate of each neuron. A network with tiled inputs has them from its first step on,
  * because couplings can run away without them. It gets no random stimulus, whose effect would last into the window.
+ *
+ * <p>The widest response has the width that would blur 2 % of the variance of the recorded ones. {@code stim_off} is shortened to ten times
+ * {@code tau_plas}, but 200 to 1000 ms.
  */
 public final class EventInputs {
   private static final String WINDOW_START = "window_start";

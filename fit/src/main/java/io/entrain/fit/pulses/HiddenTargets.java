@@ -29,6 +29,9 @@ import java.util.function.ToDoubleBiFunction;
  *
  * <p>The mixture and the noise have a variance of 1, f is the fraction of noise, and the offset sets the mean rate. The first two axes of
  * all arrays are {@code [condition][bin]}.
+ *
+ * <p>By default, the targets have the standard deviation 2, and mix 12 factors at five lags. Without mixtures of conditions, half of the
+ * noise that tells the time goes to the code of the condition.
  */
 final class HiddenTargets {
   /** States are scaled to the same length, unless their squared length is below about this fraction of the mean one. */

@@ -13,6 +13,10 @@ import java.util.List;
  * <p>h is what smoothing over three bins takes from a PSTH. It has 37 % of the variance of a peak in a single bin, 4 % of a Gaussian with a
  * standard deviation of one bin, and 0.3 % with two bins.
  *
+ * <p>With such peaks, tiled inputs fire at up to 1000 Hz, and each row is learned as two rows with the same rate, so that the current does
+ * not peak at the edge of a bin. Rows stay whole in a recording with stimulations, if a trial has more than 500 of them, or if {@code
+ * learn_every} or {@code dt} is set to a value that prevents it.
+ *
  * @param chance the variance of {@code brief} if there are no such peaks
  */
 record BriefPeaks(double brief, double chance, double all) {

@@ -19,6 +19,8 @@ import java.util.stream.DoubleStream;
  * Chooses how PSTHs are denoised, by cross-validation within the trials that it is given. It finds the best settings of shrinkage across
  * conditions and of a low-rank estimate, and then the best weights for these two and a Wiener filter (stacking). None of the three is
  * always the best, and with few trials, their mixture is more reliable than the choice of one.
+ *
+ * <p>If no condition has more than two trials, the Wiener filter is used alone.
  */
 public final class Denoiser {
   private static final double[] WIDTHS_MS = {0, 5, 10, 20, 35, 60, 100, 170, 300};

@@ -7,6 +7,9 @@ import org.ejml.dense.row.CommonOps_DDRM;
 /**
  * A low-rank estimate of smoothed PSTHs, by singular value shrinkage. Neurons share a few time courses, whereas their noise spreads over
  * all. So the responses are expressed in units of their noise, and components that do not stand out from it are removed.
+ *
+ * <p>The smoothed, centred PSTHs of all conditions are a matrix with m rows and N columns. Its leading singular values s are multiplied by
+ * max(0, 1 - c^2 (sqrt(m) + sqrt(N))^2 / s^2), where cross-validation chooses c.
  */
 final class LowRankPsth {
   private static final int MAX_RANK = 32;

@@ -2,7 +2,11 @@ package io.entrain.fit.rates;
 
 import io.entrain.engine.linalg.Vectors;
 
-/** Smoothed PSTHs, shrunk across conditions: each moves towards the PSTH of all trials, and the more so the fewer trials it has. */
+/**
+ * Smoothed PSTHs, shrunk across conditions: each moves towards the PSTH of all trials, and the more so the fewer trials it has.
+ *
+ * <p>A condition with n trials keeps the fraction n / (n + n0) of its difference from that PSTH.
+ */
 final class ShrunkPsth {
   private final Psth psth;
   private final double[][] smoothedHz;

@@ -6,6 +6,8 @@ import java.util.Arrays;
  * The share of signal in the power of each coefficient of a spectrum, for many neurons. A single coefficient of a single neuron says little
  * about it. Therefore the spectrum of the signal is estimated from all neurons, and its strength from all coefficients of a neuron. The
  * less certain this strength is, the closer it is set to that of an average neuron with as much noise.
+ *
+ * <p>The share of frequency f in neuron i is a_i s_f / (a_i s_f + n_f), with the strength a, the signal s, and the noise n between trials.
  */
 final class SignalShare {
   /**

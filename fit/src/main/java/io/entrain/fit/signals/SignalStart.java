@@ -29,6 +29,11 @@ import java.util.stream.IntStream;
 /**
  * Completes a network that gets tiled inputs and signals: gives its tasks their single trials, and all neurons synapses from the input
  * neurons. A target gives a neuron the rate of the GLM, and the weights are a regression of the targets on the spike traces.
+ *
+ * <p>A filter gets input neurons at half its spacing, but at least 5 ms apart, and {@code tau_plas} is at most 1.5 times their spacing.
+ * They begin 5 ms earlier than the filter, which makes up for the delay of the synapses. With a filter, the weights then maximise the
+ * Poisson likelihood of the rates through the transfer function, and the currents that they give become the targets. Most of the squared
+ * error of the currents would lie where the cells are silent.
  */
 public final class SignalStart {
   /** The rate of a neuron follows its current this much later. */

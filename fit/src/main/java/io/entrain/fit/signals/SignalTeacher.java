@@ -40,6 +40,10 @@ import java.util.stream.IntStream;
  * Completes a network that gets pulses and signals with the weights of a {@link Teacher}. Its units are the hidden neurons, and its outputs
  * the currents of the recorded ones. It first learns the counts of most training trials. The others then choose the {@link CountMixture}
  * of its predictions and those of the GLM, which it then learns in all of them.
+ *
+ * <p>Each phase has 1000 batches. The first has the penalty 0.02 on rates. The rates of the mixture have no noise, so only in the second
+ * phase do the recorded neurons get the inputs directly, too; the factor 1.5 of the noise becomes 1, the penalty 0.002, and the learning
+ * rate 0.003.
  */
 public final class SignalTeacher {
   /** One of so many parts of the training trials chooses the mixture. */

@@ -9,6 +9,8 @@ import java.util.stream.IntStream;
  * Chooses how to mix the predictions of the GLM with those of a teacher, which can find what the GLM cannot express, but follows more of
  * the noise. The lists have the counts in trials that only the GLM has learned.
  *
+ * <p>The GLM has seen these trials, so its likelihood is reduced by its effective number of weights.
+ *
  * @param recorded NaN where a unit was not observed
  * @param optimism the log-likelihood that the GLM owes to having learned these trials
  */

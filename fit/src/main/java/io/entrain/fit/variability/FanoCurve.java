@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
 /**
  * The median Fano factor of a recording against the length of the counting window. It rises for as long as the fluctuations of the rates
  * last, so it shows their time course.
+ *
+ * <p>The factors in windows T from 20 ms to the whole trial are fitted by a + b T v(T), where v is the variance of the mean of a trial
+ * current in a window.
  */
 record FanoCurve(double[] windowsMs, double[] medians) {
   private static final double[] WINDOWS_MS = {20, 50, 100, 200, 400, 1000, 2000, 4000, 10_000};

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 /**
  * Gives a network the trial currents that add the variability which its own spikes and synapses lack. A linear theory gives the first
  * estimate, and each pilot run corrects it. The rate of a cell is convex in its input, so the targets are lowered to keep the mean rates.
+ *
+ * <p>A current has a standard deviation of at most 0.6. Pilot runs correct the strength of each factor, and the Fano factor of each neuron.
  */
 public final class VariabilityFit {
   private static final int FACTORS = RecordedVariability.FACTORS;

@@ -23,6 +23,14 @@ import java.util.stream.LongStream;
 /**
  * A device that simulates one group of trials after the other: {@link #begin}, {@link #finish}, and then {@link #read} until all records
  * are on the host. Only the first two take memory.
+ *
+ * <p>A block of threads simulates one trial, and each thread keeps four neurons in its registers. A spike is a row of a dense matrix of
+ * weights, which the threads add in ascending order, as processors do. The numbers of launches and copies do not depend on the steps.
+ *
+ * <p>A group passes through four kernels. {@code draw_inputs} draws initial potentials, except those of equations, and trial currents and
+ * input spikes. {@code trials_*} simulates the steps, and suspends a trial after a fixed amount of work, so that no launch comes near the
+ * timeout. {@code reduce_currents} computes averages, correlations and the sums of each condition, and {@code list_spikes} lists the spikes
+ * in the bitmaps of the steps.
  */
 final class TrialDevice {
   private static final int PARTS = TrialKernels.LISTED_PARTS;

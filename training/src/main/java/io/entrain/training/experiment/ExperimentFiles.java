@@ -43,6 +43,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files that {@code init} writes to a data directory and later commands read. They are HDF5 files, named as in TrainSpikingNet. Each
  * contains the digest of the parameters that it was computed with, and cannot be used with other parameters.
+ *
+ * <p>The manual lists the datasets that users read. The other files have these, for N neurons:
+ *
+ * <p>{@code wpPenalty.h5}: {@code wpPenaltyIndex} and {@code wpPenaltyValues} are rows with the columns and values of the upper triangle of
+ * each penalty. The attribute {@code feedforward_factor} multiplies {@code penlamFF}. {@code wpUncorrected.h5} has the same datasets, and
+ * {@code wpWeightIn}.
+ *
+ * <p>{@code X_trial.h5}: {@code loadings} (N, 8), {@code private} and {@code group} (N). Neurons of a group share their factors. Without
+ * the attributes {@code tau_ms} and {@code constant_share}, the currents are constant within a trial. {@code recorded-variability.h5}:
+ * {@code loadings} (N, 8), and {@code mean}, {@code variance}, {@code session} and {@code fano} (N).
+ *
+ * <p>{@code transfer.h5}: {@code current} and {@code rate} (N, points), in Hz and filled up with NaN, and the attribute {@code
+ * dead_time_ms}.
+ *
+ * <p>{@code stimulation.h5} and {@code signals.h5} have the groups of a converted recording, but {@code signals/trial} has the conditions.
+ * The latter also has the targets {@code utarg}, unless a teacher has given the weights, and the {@code code} of the input neurons.
+ *
+ * <p>{@code readout.h5}: {@code description} has the name, channels and rule of choice as JSON, and {@code times} those of the outputs, in
+ * ms after {@code stim_off}. A task has {@code readout_weights} (N, channels) for spike traces in 1/ms, which decay with the attribute
+ * {@code tau_ms}, and {@code constants} (channels). A decoder has {@code readout_weights} (sets, units, channels) for spike counts, {@code
+ * constants} (times, channels), and {@code windows}, each with the index of a time and of a set, and its beginning and end in ms. {@code
+ * wanted} (trials, times, channels) and {@code wanted_task} describe the stored trials, and {@code held_out} (rows, 3) has the scores of a
+ * decoder, their errors, and chance.
+ *
+ * <p>{@code given-NAME.h5} has an array as {@code table}, or synapses as {@code from}, {@code to} and {@code weight}. With {@code shape},
+ * these are the elements of a matrix of this size.
  */
 public final class ExperimentFiles {
   static final String STATIC_INDEX = "w0Index.h5";

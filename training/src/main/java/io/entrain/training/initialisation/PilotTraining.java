@@ -38,6 +38,11 @@ import java.util.stream.IntStream;
  * Corrects the mean rates of the trained neurons of a balanced network by short trainings. Their plastic synapses add noise, and their new
  * rates change that of the other neurons, so no transfer function of single cells predicts how fast they fire. Each round trains the draft
  * anew, and shifts the functions of each population by one current, which needs few trials.
+ *
+ * <p>Each condition is learned for 75 s. Between trainings, the curves of each population are shifted by one current (Broyden's method),
+ * and a last training with other noise checks the result. The slopes of the curves are set before: if most neurons are trained, the curves
+ * are simulated with the noise of the recorded rates. Otherwise, and in an embedding, they are corrected by the inputs and rates that the
+ * untrained network has in 20 s.
  */
 final class PilotTraining {
   private static final String STREAM = "embedding pilot";
