@@ -37,8 +37,12 @@ filter expression, rows of a table with ids, indices from 0, or a Boolean mask. 
 a `Session` can be, and a `File` is a text or a `Path`. A `recording` is a result of `convert`, or its file.
 
 Methods that return a DataFrame need pandas. Those that draw need Matplotlib, return its figure, and take the axes to draw on as `ax`, \
-one for each panel. Each method `submit_*` of a `Cluster` takes the types of the call that it stands for, and `priority`, `nodes`, \
+one for each panel. In methods, `hidden=True` includes hidden neurons, and `session` selects the trials and neurons of a pooled \
+session by its name. Each method `submit_*` of a `Cluster` takes the types of the call that it stands for, and `priority`, `nodes`, \
 `send_as` and `key` of `submit`.
+
+If `fit`, `cross_validate`, `embed` or `sweep` is interrupted, the same call continues it. Opening a \
+[stale result](files.md#current-and-stale-results) fails, and opening that of another checkpoint warns.
 
 These attributes mean the same in all results that have them:
 
@@ -50,15 +54,19 @@ These attributes mean the same in all results that have them:
 # What the introduction says for all methods: sentences, the options of a submitted job, and entries of lists.
 INTRODUCED = re.compile(
     r" Needs (pandas|Matplotlib(; returns its figure)?)\.|,? and returns the run(?=\.)|Other options are those of `submit_\w+`\."
-    r"|`priority`, .* are those of `submit`\."
+    r"|`priority`, .* are those of `submit`\.|If (it|the sweep) is interrupted, the same call continues it\."
+    r"| (Warns if it \w+ not one of the default checkpoint, and f|F)ails if (its|the) weights (of one of its fits )?were replaced since\."
 )
+OTHER_OPTIONS = re.compile(r"(?<=\. )(?=Other options|The other arguments)")
 SUBMISSION = {"priority", "nodes", "send_as", "key"}
 COMMON_ARGUMENT = re.compile(
     r"`ax`: (\w+ )?axes (to draw on|for each panel)(, one for each panel)?\.|`recording`: a result of `convert`, or its file\."
-    r"|`directory`: (where the network is stored|that of the network)\."
+    r"|`directory`: (where the network is stored|that of the network)\.|`restore`: (the|its) checkpoint( with these weights)?\."
+    r"|`hidden`: whether hidden neurons are included\.|`session`: (the name of a pooled session, [^.]*|as there)\."
+    r"|`set`: parameters, such as `\{\"cell_model.*|`excitatory`[^:]*: a filter expression[^.]*\."
 )
 COMMON_ATTRIBUTE = re.compile(
-    r"`document`: the (`Document` with the )?answer.*|`warnings`: ([^.]*, )?each with a `kind` and a `message`\."
+    r"`document`: the (`Document` with the )?answer.*|`warnings`: (what must be known[^.]*, )?each with a `kind` and a `message`\."
     r"|`task_names`: the conditions\.|`times_s` \(time\): the beginning of each bin[^.]*\."
     r"|`unit_ids`: the id of each neuron( of the network)?( in the recording)?\."
 )
@@ -166,8 +174,8 @@ def documentation(node: Union[ast.ClassDef, ast.FunctionDef]) -> Iterator[str]:
         if paragraph.startswith(">>>") or paragraph.endswith(":"):
             continue
         text = re.sub(r":(?:func|meth|class):", "", paragraph).replace("``", "`").replace("\n", " ")
-        text = re.sub(r"(?<=of )`entrain ([a-z-]+)`", r"[\g<0>](commands.md#\1)", re.sub(same_name, "", INTRODUCED.sub("", text)))
-        described, *others = re.split(r"(?<=\. )(?=Other options|The other arguments)", text)
+        parts = (re.sub(same_name, "", INTRODUCED.sub("", part)) for part in OTHER_OPTIONS.split(text))
+        described, *others = (re.sub(r"(?<=of )`entrain ([a-z-]+)`", r"[\g<0>](commands.md#\1)", part).strip() for part in parts)
         prose, *entries = ENTRY.split(described)
         listed = []
         for head, rest in zip(entries[::2], map(str.strip, entries[1::2])):

@@ -175,7 +175,7 @@ class PerturbationResults:
 
     ``times_s`` (time): the beginning of each bin in seconds after the alignment event, as in the recording. ``task_names``: the
     conditions. ``unit_ids``: the id of each neuron of the network in the recording. ``during_s``: the beginning and the end of the
-    perturbation on the same clock; None if they are not known.
+    perturbation, in seconds after the alignment event; None if they are not known.
 
     ``readout``: the :class:`ReadoutEffect` on the outputs and choices; None if the network has no readout.
     ``sessions``: in a pooled network, the ``verdicts`` for each ``session``.
