@@ -1,6 +1,7 @@
 package io.entrain.hdf5;
 
 import io.entrain.files.AtomicFile;
+import io.entrain.files.WriteBehind;
 import io.jhdf.Constants;
 import io.jhdf.ObjectHeader.ObjectHeaderV2;
 import io.jhdf.WritableDatasetImpl;
@@ -126,9 +127,11 @@ final class StreamedDataset extends WritableDatasetImpl {
   /** Writes the last bytes of a source as they are. */
   private static void copy(BlockBytes source, long count, FileChannel channel) throws IOException {
     ByteBuffer buffer = ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, count));
-    for (long left = count; left > 0; left -= buffer.limit()) {
-      source.copyTo(buffer.clear().limit((int) Math.min(buffer.capacity(), left)));
-      AtomicFile.writeFully(channel, buffer);
+    try (WriteBehind file = new WriteBehind(channel)) {
+      for (long left = count; left > 0; left -= buffer.limit()) {
+        source.copyTo(buffer.clear().limit((int) Math.min(buffer.capacity(), left)));
+        file.write(buffer);
+      }
     }
     source.requireEnd();
   }
