@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -70,24 +69,26 @@ final class CheckpointWriter {
   CheckpointPart write(CheckpointId id, long save, NeuronRange range, LearnedState state) {
     boolean whole = id.epoch() == 0 && range.size() == state.neurons();
     String stem = CheckpointNames.stem(id, save, whole ? -1 : range.from());
-    List<Hdf5Writer> ofCovariance = new ArrayList<>();
+    if (range.size() == 0) {
+      return CheckpointPart.ofLoop(range, List.of(), List.of());
+    }
+    List<Hdf5Writer> writers = new ArrayList<>(List.of(weights(id.loop(), range, state)));
     for (int from = range.from(); from < range.to();) {
       NeuronRange inFile = new NeuronRange(from, endOfFile(state, new NeuronRange(from, range.to())));
-      ofCovariance.add(covariance(id.loop(), inFile, state));
+      writers.add(covariance(id.loop(), inFile, state));
       from = inFile.to();
     }
     Lock rows = new ReentrantLock();
     Queue<StoredFile> written = new ConcurrentLinkedQueue<>();
-    BiFunction<Hdf5Writer, String, StoredFile> write = (writer, name) -> {
-      writer.write(directory.resolve(name), state.gainState().allowsConcurrentCopies() ? new ReentrantLock() : rows);
-      StoredFile file = StoredFile.of(directory.resolve(name));
-      written.add(file);
-      return file;
-    };
     try {
-      return CheckpointPart.ofLoop(
-          range, range.size() == 0 ? List.of() : List.of(write.apply(weights(id.loop(), range, state), CheckpointNames.weights(stem))),
-          Parallel.map(ofCovariance.size(), file -> write.apply(ofCovariance.get(file), CheckpointNames.covariance(stem, file + 1))));
+      List<StoredFile> files = Parallel.map(writers.size(), index -> {
+        Path path = directory.resolve(index == 0 ? CheckpointNames.weights(stem) : CheckpointNames.covariance(stem, index));
+        writers.get(index).write(path, state.gainState().allowsConcurrentCopies() ? new ReentrantLock() : rows);
+        StoredFile file = StoredFile.of(path);
+        written.add(file);
+        return file;
+      });
+      return CheckpointPart.ofLoop(range, List.of(files.getFirst()), List.copyOf(files.subList(1, files.size())));
     } catch (DataFileException e) {
       written.forEach(file -> deleteAfter(e, file));
       throw e;
