@@ -76,7 +76,7 @@ final class VectorPhilox {
   }
 
   /** 64-bit product of two 32-bit words. Both are masked, so that the compiler uses a 32-bit multiplication. */
-  static LongVector multiply(LongVector word, long multiplier) {
+  private static LongVector multiply(LongVector word, long multiplier) {
     return word.and(LOW).mul(LongVector.broadcast(SPECIES, multiplier).and(LOW));
   }
 
