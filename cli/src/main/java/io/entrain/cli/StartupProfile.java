@@ -58,6 +58,7 @@ final class StartupProfile {
         initialise(directory, LARGE);
         run("train", args[1], "-n", "12", "-c", "2");
         run("test", args[1], "-n", "2", "--no-plot");
+        initialiseWithNoise(Files.createDirectory(directory.resolve("noise")));
       }
       case "fit" -> {
         run("quickstart", directory.resolve("example").toString(), "--recording", "-n", "10");
@@ -74,6 +75,13 @@ final class StartupProfile {
     String sizes = "Ncells = " + neurons + "\nK = " + neurons / 16 + "\nL = " + Math.min(neurons / 32, DEFAULT_L) + "\n";
     Files.writeString(directory.resolve("entrain.conf"), sizes + "seed = 1\n");
     run("init", directory.toString());
+  }
+
+  /** Large networks often have noise in place of static synapses, and so other kernels. The initial pass runs these. */
+  private static void initialiseWithNoise(Path directory) throws IOException {
+    Files.writeString(directory.resolve("entrain.conf"), "Ncells = " + LARGE + "\nK = 0\nL = " + DEFAULT_L + "\nsig = 0.65\nseed = 1\n");
+    run("init", directory.toString());
+    run("test", directory.toString(), "-n", "2");
   }
 
   /** Converts binned counts and a table of spikes, and inspects the result. */
