@@ -17,7 +17,7 @@ final class FloatFrozenWeights {
   private static final int BEGIN = FloatNeuronArrays.BEGIN;
 
   /** Estimates of the memory of a network do not count the copy, so it must be small. */
-  private static final long MAX_BYTES = 32 << 20;
+  static final long MAX_BYTES = 32 << 20;
 
   /** A row with this fraction of all segments gets the others, too. */
   private static final double COMPLETED_FRACTION = 0.75;

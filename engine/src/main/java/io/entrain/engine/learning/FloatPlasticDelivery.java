@@ -29,8 +29,9 @@ public final class FloatPlasticDelivery {
   @SuppressWarnings("UnusedVariable")
   private int loaded;
 
-  /** Null in training, and if the synapses have no such copy. */
+  /** Null in training, and if the synapses have no such copies. */
   private @Nullable FloatFrozenWeights frozen;
+  private float @Nullable [] frozenSingle;
   private final int[] frozenRows = new int[4];
 
   public FloatPlasticDelivery(FloatPlasticSynapses synapses) {
@@ -43,6 +44,7 @@ public final class FloatPlasticDelivery {
       synapses.discardFrozen();
     }
     frozen = training ? null : synapses.frozen();
+    frozenSingle = training ? null : synapses.frozenSingle();
   }
 
   /** Reads from the lists of single synapses that {@link #deliver} will need, so that their cache lines are loaded in parallel. */
@@ -50,12 +52,14 @@ public final class FloatPlasticDelivery {
     int[] begin = synapses.single.begin;
     int[] targets = synapses.single.target;
     int[] indices = synapses.single.weight;
+    float[] copy = frozenSingle;
     int sum = 0;
     for (int i = 0; frozen == null && targets.length > 0 && i < spikes.size(); i++) {
       int last = Math.max(begin[spikes.neuron(i) + 1] - 1, 0);
       int first = Math.min(begin[spikes.neuron(i)], last);
       int middle = (first + last) >>> 1;
-      sum += targets[first] + indices[first] + targets[middle] + indices[middle] + targets[last] + indices[last];
+      sum += targets[first] + targets[middle] + targets[last];
+      sum += copy == null ? indices[first] + indices[middle] + indices[last] : (int) (copy[first] + copy[middle] + copy[last]);
     }
     loaded = sum;
   }
@@ -71,7 +75,9 @@ public final class FloatPlasticDelivery {
 
   private void deliverFromLists(SpikeList spikes, float[] charge) {
     for (int i = 0; synapses.single.target.length > 0 && i < spikes.size(); i++) {
-      if (synapses.haveLimits()) {
+      if (frozenSingle != null) {
+        addFrozen(charge, spikes.neuron(i), frozenSingle);
+      } else if (synapses.haveLimits()) {
         addLimited(charge, spikes.neuron(i));
       } else {
         add(charge, spikes.neuron(i));
@@ -108,6 +114,15 @@ public final class FloatPlasticDelivery {
     int end = synapses.single.begin[neuron + 1];
     for (int synapse = synapses.single.begin[neuron]; synapse < end; synapse++) {
       charge[targets[synapse]] += store[indices[synapse]];
+    }
+  }
+
+  /** The same, from a copy of the weights in the order of the synapses. */
+  private void addFrozen(float[] charge, int neuron, float[] copy) {
+    int[] targets = synapses.single.target;
+    int end = synapses.single.begin[neuron + 1];
+    for (int synapse = synapses.single.begin[neuron]; synapse < end; synapse++) {
+      charge[targets[synapse]] += copy[synapse];
     }
   }
 

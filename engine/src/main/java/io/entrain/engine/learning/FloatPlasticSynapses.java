@@ -52,7 +52,10 @@ public final class FloatPlasticSynapses implements LearnedRows {
 
   private @Nullable FloatFrozenWeights frozen;
 
-  /** Whether {@link #frozen} belongs to the present weights. */
+  /** The weight of each entry of {@link #single}, within its limits. */
+  private float @Nullable [] frozenSingle;
+
+  /** Whether {@link #frozen} and {@link #frozenSingle} belong to the present weights. */
   private volatile boolean frozenIsCurrent;
 
   /**
@@ -143,11 +146,35 @@ public final class FloatPlasticSynapses implements LearnedRows {
 
   /** The copy for trials without learning; null if these synapses do not suit one. Thread-safe. */
   synchronized @Nullable FloatFrozenWeights frozen() {
+    freeze();
+    return frozen;
+  }
+
+  /**
+   * The weights of the single synapses in the order in which spikes read them, for trials without learning. Null if {@link #frozen} has
+   * them, or if they are too many. Thread-safe.
+   */
+  synchronized float @Nullable [] frozenSingle() {
+    freeze();
+    return frozenSingle;
+  }
+
+  private void freeze() {
     if (!frozenIsCurrent) {
       frozen = FloatFrozenWeights.of(this).orElse(null);
+      frozenSingle = frozen == null && bytes() <= FloatFrozenWeights.MAX_BYTES ? singleBySource() : null;
       frozenIsCurrent = true;
     }
-    return frozen;
+  }
+
+  private float[] singleBySource() {
+    float[] copy = new float[single.weight.length];
+    for (int source = 0; source < presynaptic(); source++) {
+      for (int synapse = single.begin[source]; synapse < single.begin[source + 1]; synapse++) {
+        copy[synapse] = limited(weights[single.weight[synapse]], source);
+      }
+    }
+    return copy;
   }
 
   /** Must be called whenever the weights change. */

@@ -12,9 +12,9 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FloatPlasticDeliveryTest {
   private static final int SOURCES = 30;
@@ -37,7 +37,8 @@ class FloatPlasticDeliveryTest {
     "only complete rows, 40, 40, false, true",
     "padded segments that reach into the next group, 69, 23, false, true",
     "a padded segment that would reach beyond the range, 63, 21, false, false",
-    "groups whose neurons alternate, 64, 16, true, false"
+    "groups whose neurons alternate, 64, 16, true, false",
+    "single synapses, 64, 1, true, true"
   })
   void shouldAddTheWeightOfEachSynapseThatFired(String name, int neurons, int groupSize, boolean interleaved, boolean segmented) {
     SynapseTable table = synapses(neurons, neuron -> interleaved ? neuron % (neurons / groupSize) : neuron / groupSize);
@@ -60,9 +61,10 @@ class FloatPlasticDeliveryTest {
     assertThat(synapses.frozen() == null).isEqualTo(interleaved);
   }
 
-  @Test
-  void shouldDeliverTheNewWeightsAfterTrainingAndAfterARestore() {
-    SynapseTable table = synapses(16, _ -> 0);
+  @ParameterizedTest(name = "{0} with the same inputs")
+  @ValueSource(ints = {1, 16})
+  void shouldDeliverTheNewWeightsAfterTrainingAndAfterARestore(int groupSize) {
+    SynapseTable table = synapses(16, neuron -> neuron / groupSize);
     FloatPlasticSynapses synapses = new FloatPlasticSynapses(table, new LaneLayout(table, table.rows(), Sharing.OF_INPUTS), SOURCES);
     assertThat(frozenCharge(synapses)).isNotZero();
 
