@@ -22,6 +22,7 @@ PUBLISHED = """seed = 1, Ncells = 66002, K = 0, L = 64, sig = 0.65
 stim_on = 800 ms, stim_off = 1 s, train_duration = 3 s, learn_every = 20 ms"""
 AREA, PERIOD_S = "area == 'VISl'", (0.1, 0.3)
 MANY_TRIALS, SCREENED_UNITS, SCREEN_TRIALS = 400, 500, 20
+WATCH_S = 0.05
 
 
 class Cost(NamedTuple):
@@ -29,34 +30,51 @@ class Cost(NamedTuple):
     processor: float
 
 
-def command(tree: Path, *arguments: object) -> "tuple[Cost, List[tuple[float, Any]]]":
-    """Runs a command. Returns its cost, and the objects that it printed, each with its time."""
+class Outcome(NamedTuple):
+    """printed: the objects of JSON. simulating: the seconds in which the command had a second thread for a trial."""
+
+    cost: Cost
+    printed: List[Any]
+    simulating: float
+
+
+def is_simulating(pid: int) -> bool:
+    try:
+        return any(name.read_text().startswith("entrain-partit") for name in Path(f"/proc/{pid}/task").glob("*/comm"))
+    except OSError:  # A thread has just ended.
+        return False
+
+
+def command(tree: Path, *arguments: object, watch: bool = False) -> Outcome:
     before, began = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]), time.monotonic()
     words = [str(each) for each in (tree / "entrain", *arguments)]
+    seen = []
     with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
-        lines = [(time.monotonic(), line) for line in process.stdout or []]
+        while watch and process.poll() is None:
+            seen += [time.monotonic()] if is_simulating(process.pid) else []
+            time.sleep(WATCH_S)
+        output = process.communicate()[0]
     if process.returncode:
-        sys.exit("".join(line for _, line in lines))
+        sys.exit(output)
     cost = Cost(time.monotonic() - began, sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before)
-    return cost, [(at, json.loads(line)) for at, line in lines if line.startswith("{")]
+    return Outcome(cost, [json.loads(line) for line in output.splitlines() if line.startswith("{")], seen[-1] - seen[0] if seen else 0)
 
 
 def convert(tree: Path, session: Path, work: Path) -> Dict[str, Cost]:
-    return {"convert": command(tree, "convert", session, work / "session.h5", *READING)[0]}
+    return {"convert": command(tree, "convert", session, work / "session.h5", *READING).cost}
 
 
 def published(tree: Path, _: Path, work: Path) -> Dict[str, Cost]:
-    """The loop and the initial pass count as keeping all cores busy. The latter is timed by its progress, so too little is left out."""
+    """The loop and the initial pass count as keeping all cores busy."""
     (work / "entrain.conf").write_text(PUBLISHED)
-    init, events = command(tree, "init", work, "--output", "json", "--progress")
-    passing = [at for at, event in events if event.get("progress", {}).get("phase") == "initial pass"]
-    train, loops = command(tree, "train", work, "-n", 1, "--output", "json")
-    test, _events = command(tree, "test", work, "-n", 1)
-    loop = loops[0][1]["elapsed_seconds"]
-    left_out = loop + (passing[-1] - passing[0] if passing else 0)
+    init, _printed, initial_pass = command(tree, "init", work, watch=True)
+    train, loops, _simulating = command(tree, "train", work, "-n", 1, "--output", "json")
+    test = command(tree, "test", work, "-n", 1).cost
+    left_out = loops[0]["elapsed_seconds"] + initial_pass
+    cores = len(os.sched_getaffinity(0))
     rest = Cost(init.seconds + train.seconds + test.seconds - left_out,
-                init.processor + train.processor + test.processor - left_out * len(os.sched_getaffinity(0)))
-    return {"init": init, "train": train, "test": test, "all, without loop and initial pass": rest}
+                init.processor + train.processor + test.processor - left_out * cores)
+    return {"init": init, "train": train, "test": test, "initial pass": Cost(initial_pass, initial_pass * cores), "all, without loop and initial pass": rest}
 
 
 def trials(tree: Path, session: Path, work: Path) -> Dict[str, Cost]:
