@@ -73,7 +73,7 @@ class VectorArchiveTest {
       long bytes = -1;
       for (int call = 0; call < CALLS && bytes != 0; call++) {
         long before = threads.getCurrentThreadAllocatedBytes();
-        kernel.multiply(p, INPUTS, x, y);
+        kernel.multiply(p, 0, INPUTS, x, y);
         bytes = threads.getCurrentThreadAllocatedBytes() - before;
       }
       System.out.println(VectorSupport.description());

@@ -8,15 +8,22 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Covariances P of a range of neurons: one packed array per batch, and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates
- * per batch. Pending updates are applied when there is no room for another one, and at the end of a loop.
+ * Covariances P of a range of neurons: a packed triangle and up to {@link FloatPackedKernel#PENDING_STEPS} pending rank-1 updates for each
+ * batch. Pending updates are applied when there is no room for another one, and at the end of a loop.
  */
 public final class FloatCovariance extends StoredCovariance implements FloatGainSolver {
   private static final int LANES = LaneLayout.LANES;
   private static final int DEPTH = FloatPackedKernel.PENDING_STEPS;
 
+  /** Triangles share arrays of this size. The JVM places such arrays among the old objects at once, whereas it would copy small ones. */
+  private static final int MAX_SHARED_LENGTH = (32 << 20) / Float.BYTES;
+
   private final FloatPackedKernel kernel;
+
+  /** For each batch, the array of its triangle and its shift in it; and the number of its values, which is 0 if it is not stored. */
   private final float[][] packed;
+  private final int[] shifts;
+  private final int[] lengths;
   private final float[] pending;
   private final int[] steps;
 
@@ -39,9 +46,24 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     pending = new float[Math.addExact(FloatPackedKernel.BEGIN, Math.multiplyExact(layout.size(), depth))];
     steps = new int[layout.batches()];
     scales = new float[layout.batches()][LANES];
-    for (int batch = 0; batch < packed.length; batch++) {
-      packed[batch] = new float[batches.test(batch) ? FloatPackedKernel.length(layout.inputs(batch)) : 0];
+    shifts = new int[packed.length];
+    lengths = new int[packed.length];
+    Arrays.setAll(lengths, batch -> batches.test(batch) ? FloatPackedKernel.length(layout.inputs(batch)) - FloatPackedKernel.BEGIN : 0);
+    for (int first = 0; first < packed.length;) {
+      first = allocateFrom(first);
     }
+  }
+
+  /** Allocates one array for this batch and as many of the next ones as fit. Returns the batch after them. */
+  private int allocateFrom(int first) {
+    int end = first;
+    int used = 0;
+    do {
+      shifts[end] = used;
+      used += lengths[end++];
+    } while (end < packed.length && lengths[end] <= MAX_SHARED_LENGTH - used);
+    Arrays.fill(packed, first, end, new float[FloatPackedKernel.BEGIN + used]);
+    return end;
   }
 
   @Override
@@ -56,7 +78,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     if (steps[batch] == DEPTH) {
       apply(batch, r, k);
     } else {
-      kernel.multiply(packed[batch], n, r, k);
+      kernel.multiply(packed[batch], shifts[batch], n, r, k);
     }
     kernel.subtractPending(n, pending, at, steps[batch], r, k);
     kernel.defer(n, r, k, pending, at + steps[batch]++ * n * LANES, scales[batch]);
@@ -69,7 +91,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
 
   @Override
   public void columns(int batch, int first, int row, int end, float[] columns) {
-    kernel.columns(packed[batch], layout.inputs(batch), pending, pendingOf(batch), first, row, end, columns);
+    kernel.columns(packed[batch], shifts[batch], layout.inputs(batch), pending, pendingOf(batch), first, row, end, columns);
   }
 
   @Override
@@ -77,7 +99,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     float[] r = new float[FloatPackedKernel.vectorLength(layout.maxInputs())];
     float[] unused = new float[r.length];
     for (int batch = 0; batch < packed.length; batch++) {
-      if (packed[batch].length > 0) {
+      if (lengths[batch] > 0) {
         apply(batch, r, unused);
       }
     }
@@ -86,7 +108,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   private void apply(int batch, float[] r, float[] product) {
     int n = layout.inputs(batch);
     int at = pendingOf(batch);
-    kernel.applyPendingAndMultiply(packed[batch], n, pending, at, r, product);
+    kernel.applyPendingAndMultiply(packed[batch], shifts[batch], n, pending, at, r, product);
     Arrays.fill(pending, at, at + DEPTH * n * LANES, 0);
     steps[batch] = 0;
   }
@@ -98,24 +120,25 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
 
   @Override
   public long bytes() {
-    long numbers = 0;
-    for (float[] triangle : packed) {
-      numbers += triangle.length;
-    }
-    return numbers * Float.BYTES;
+    return Arrays.stream(lengths).asLongStream().sum() * Float.BYTES;
   }
 
   @Override
   public LearnedRows allocateCopy() {
-    return new FloatCovariance(layout, kernel, batch -> packed[batch].length > 0, 0);
+    return new FloatCovariance(layout, kernel, batch -> lengths[batch] > 0, 0);
   }
 
   @Override
   public void copyTo(LearnedRows blank) {
     FloatCovariance other = (FloatCovariance) blank;
     for (int batch = 0; batch < packed.length; batch++) {
-      System.arraycopy(packed[batch], 0, other.packed[batch], 0, packed[batch].length);
+      copyTriangle(batch, other, batch);
     }
+  }
+
+  private void copyTriangle(int batch, FloatCovariance target, int toBatch) {
+    int from = FloatPackedKernel.BEGIN + shifts[batch];
+    System.arraycopy(packed[batch], from, target.packed[toBatch], FloatPackedKernel.BEGIN + target.shifts[toBatch], lengths[batch]);
   }
 
   @Override
@@ -150,7 +173,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
   private void copyRow(int local, int row, float[] values, int at) {
     float[] triangle = packed[layout.batch(local)];
     int n = layout.inputs(layout.batch(local));
-    int even = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
+    int even = shifts[layout.batch(local)] + FloatPackedKernel.index(n, row, 0) + layout.lane(local);
     int odd = even + PackedTriangle.toOddColumn(n, row) * LANES;
     int to = at + PackedTriangle.size(row);
     int pairs = (row + 1) / 2;
@@ -179,7 +202,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
       }
     }
     for (int i = 1; i < whole.length; i++) {
-      System.arraycopy(packed[whole[0]], 0, packed[whole[i]], 0, packed[whole[0]].length);
+      copyTriangle(whole[0], this, whole[i]);
     }
   }
 
@@ -190,7 +213,7 @@ public final class FloatCovariance extends StoredCovariance implements FloatGain
     int n = layout.inputs(layout.batch(local));
     int next = at;
     for (int row = 0; row < layout.inDegree(local); row++) {
-      int element = FloatPackedKernel.index(n, row, 0) + layout.lane(local);
+      int element = shifts[layout.batch(local)] + FloatPackedKernel.index(n, row, 0) + layout.lane(local);
       int step = PackedTriangle.toOddColumn(n, row) * LANES;
       for (int column = 0; column <= row; column++) {
         triangle[element] = values[next++];

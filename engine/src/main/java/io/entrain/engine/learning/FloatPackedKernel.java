@@ -48,11 +48,12 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
    * {@code y = P x}.
    *
    * @param p packed triangle of n inputs; not modified
+   * @param shift added to each {@link #index} of the triangle; a multiple of 16
    * @param n inputs
    * @param x factor, a vector; not modified
    * @param y product, a vector; written
    */
-  void multiply(float[] p, int n, float[] x, float[] y);
+  void multiply(float[] p, int shift, int n, float[] x, float[] y);
 
   /**
    * {@code y = y - sum q (q'x)} over the pending vectors q, oldest first.
@@ -67,13 +68,14 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
    * {@code P = P - sum q q'} over all pending vectors q, oldest first, then {@code y = P x}, in one pass over P.
    *
    * @param p packed triangle of n inputs; modified
+   * @param shift added to each {@link #index} of the triangle; a multiple of 16
    * @param n inputs
    * @param pending {@link #PENDING_STEPS} times 16 n numbers one after another; not modified
    * @param at index of the first pending vector
    * @param x factor, a vector; not modified
    * @param y product, a vector; written
    */
-  void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y);
+  void applyPendingAndMultiply(float[] p, int shift, int n, float[] pending, int at, float[] x, float[] y);
 
   /**
    * Computes the next pending vector: {@code q = y / sqrt(1 + x'y)}.
@@ -91,11 +93,12 @@ public sealed interface FloatPackedKernel permits FloatScalarPackedKernel, Float
    * Copies columns of {@code P - sum q q'} over all pending vectors q, oldest first.
    *
    * @param p packed triangle of n inputs; not modified
+   * @param shift added to each {@link #index} of the triangle; a multiple of 16
    * @param pending {@link #PENDING_STEPS} times 16 n numbers one after another; not modified
    * @param at index of the first pending vector
    * @param first first column; see {@link FloatGainSolver#columns} for the other parameters
    */
-  void columns(float[] p, int n, float[] pending, int at, int first, int row, int end, float[] columns);
+  void columns(float[] p, int shift, int n, float[] pending, int at, int first, int row, int end, float[] columns);
 
   /** Returns the fastest implementation that is available. */
   static FloatPackedKernel create() {

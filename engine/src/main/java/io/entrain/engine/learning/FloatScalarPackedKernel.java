@@ -8,13 +8,13 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
   private static final int LANES = LaneLayout.LANES;
 
   @Override
-  public void multiply(float[] p, int n, float[] x, float[] y) {
+  public void multiply(float[] p, int shift, int n, float[] x, float[] y) {
     Arrays.fill(y, BEGIN, BEGIN + n * LANES, 0);
     for (int a = 0; a < n; a++) {
       for (int b = 0; b < a; b++) {
-        offDiagonal(p, FloatPackedKernel.index(n, a, b), x, y, BEGIN + a * LANES, BEGIN + b * LANES);
+        offDiagonal(p, shift + FloatPackedKernel.index(n, a, b), x, y, BEGIN + a * LANES, BEGIN + b * LANES);
       }
-      int diagonal = FloatPackedKernel.index(n, a, a);
+      int diagonal = shift + FloatPackedKernel.index(n, a, a);
       for (int lane = 0; lane < LANES; lane++) {
         y[BEGIN + a * LANES + lane] = Math.fma(p[diagonal + lane], x[BEGIN + a * LANES + lane], y[BEGIN + a * LANES + lane]);
       }
@@ -46,17 +46,17 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y) {
+  public void applyPendingAndMultiply(float[] p, int shift, int n, float[] pending, int at, float[] x, float[] y) {
     for (int a = 0; a < n; a++) {
       for (int b = 0; b <= a; b++) {
-        int element = FloatPackedKernel.index(n, a, b);
+        int element = shift + FloatPackedKernel.index(n, a, b);
         for (int step = 0; step < PENDING_STEPS; step++) {
           int q = at + step * n * LANES;
           apply(p, element, pending, q + a * LANES, q + b * LANES);
         }
       }
     }
-    multiply(p, n, x, y);
+    multiply(p, shift, n, x, y);
   }
 
   private static void apply(float[] p, int element, float[] pending, int a, int b) {
@@ -66,12 +66,12 @@ final class FloatScalarPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void columns(float[] p, int n, float[] pending, int at, int first, int row, int end, float[] columns) {
+  public void columns(float[] p, int shift, int n, float[] pending, int at, int first, int row, int end, float[] columns) {
     for (int i = 0; i < (end - row) * WIDTH; i++) {
       int a = row + i / WIDTH;
       int b = first + i % WIDTH / LANES;
       int lane = i % LANES;
-      float value = b < n ? p[FloatPackedKernel.index(n, Math.max(a, b), Math.min(a, b)) + lane] : 0;
+      float value = b < n ? p[shift + FloatPackedKernel.index(n, Math.max(a, b), Math.min(a, b)) + lane] : 0;
       for (int q = at + lane; b < n && q < at + PENDING_STEPS * n * LANES; q += n * LANES) {
         value = Math.fma(-pending[q + a * LANES], pending[q + b * LANES], value);
       }

@@ -26,22 +26,22 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   static final int NEXT = SPECIES.length() % LANES;
 
   @Override
-  public void multiply(float[] p, int n, float[] x, float[] y) {
+  public void multiply(float[] p, int shift, int n, float[] x, float[] y) {
     int paired = PackedTriangle.pairedRows(n);
     for (int a = 0; a < paired; a += PackedTriangle.ROWS) {
       for (int lane = 0; lane < LANES; lane += 2 * SPECIES.length()) {
-        multiplyTwoRows(p, n, x, y, a * LANES + lane, lane);
+        multiplyTwoRows(p, shift, n, x, y, a * LANES + lane, lane);
       }
     }
     if (paired < n) {
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        multiplyLastRow(p, n, x, y, paired * LANES + lane, lane);
+        multiplyLastRow(p, shift, n, x, y, paired * LANES + lane, lane);
       }
     }
   }
 
   /** Rows a and a+1, a pair. */
-  private static void multiplyTwoRows(float[] p, int n, float[] x, float[] y, int a, int lane) {
+  private static void multiplyTwoRows(float[] p, int shift, int n, float[] x, float[] y, int a, int lane) {
     FloatVector x0 = fromArray(SPECIES, x, BEGIN + a);
     FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
     FloatVector x2 = fromArray(SPECIES, x, BEGIN + NEXT + a);
@@ -50,10 +50,10 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     FloatVector y1 = y0;
     FloatVector y2 = y0;
     FloatVector y3 = y0;
-    int upper = FloatPackedKernel.index(n, a / LANES, 0) + lane;
-    int lower = FloatPackedKernel.index(n, a / LANES + 1, 0) + lane;
-    int upperOdd = FloatPackedKernel.index(n, a / LANES, 1) + lane;
-    int lowerOdd = FloatPackedKernel.index(n, a / LANES + 1, 1) + lane;
+    int upper = shift + FloatPackedKernel.index(n, a / LANES, 0) + lane;
+    int lower = shift + FloatPackedKernel.index(n, a / LANES + 1, 0) + lane;
+    int upperOdd = shift + FloatPackedKernel.index(n, a / LANES, 1) + lane;
+    int lowerOdd = shift + FloatPackedKernel.index(n, a / LANES + 1, 1) + lane;
     int length = (a - lane) / 2;
     for (int i = 0; i < length; i += LANES) {
       int b = BEGIN + lane + 2 * i;
@@ -94,10 +94,10 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   /** Row a, the last of an odd number of rows. The loop includes column a, where it writes a value to y that the sum replaces. */
-  private static void multiplyLastRow(float[] p, int n, float[] x, float[] y, int a, int lane) {
+  private static void multiplyLastRow(float[] p, int shift, int n, float[] x, float[] y, int a, int lane) {
     FloatVector xa = fromArray(SPECIES, x, BEGIN + a);
     FloatVector ya = FloatVector.zero(SPECIES);
-    int element = FloatPackedKernel.index(n, a / LANES, 0) + lane;
+    int element = shift + FloatPackedKernel.index(n, a / LANES, 0) + lane;
     int step = PackedTriangle.toOddColumn(n, a / LANES) * LANES;
     for (int b = lane; b < a + LANES; b += LANES) {
       FloatVector value = fromArray(SPECIES, p, element);
@@ -133,17 +133,17 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void applyPendingAndMultiply(float[] p, int n, float[] pending, int at, float[] x, float[] y) {
+  public void applyPendingAndMultiply(float[] p, int shift, int n, float[] pending, int at, float[] x, float[] y) {
     int paired = PackedTriangle.pairedRows(n);
     for (int row = 0; row < paired; row += PackedTriangle.ROWS) {
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        applyToTwoRows(p, n, pending, at, x, y, row, lane);
+        applyToTwoRows(p, shift, n, pending, at, x, y, row, lane);
       }
     }
     if (paired < n) {
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-        applyToLastRow(p, n, pending, at, paired, lane);
-        multiplyLastRow(p, n, x, y, paired * LANES + lane, lane);
+        applyToLastRow(p, shift, n, pending, at, paired, lane);
+        multiplyLastRow(p, shift, n, x, y, paired * LANES + lane, lane);
       }
     }
   }
@@ -152,7 +152,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
    * A pair of rows, so that each vector of the pending updates is loaded once for both; registers suffice for only one part of the batch.
    * The loop includes the diagonal of the upper row, where it writes a value to y that the sum replaces.
    */
-  private static void applyToTwoRows(float[] p, int n, float[] pending, int q, float[] x, float[] y, int row, int lane) {
+  private static void applyToTwoRows(float[] p, int shift, int n, float[] pending, int q, float[] x, float[] y, int row, int lane) {
     int r = q + n * LANES;
     int s = r + n * LANES;
     int t = s + n * LANES;
@@ -170,8 +170,8 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     FloatVector x1 = fromArray(SPECIES, x, BEGIN + a + LANES);
     FloatVector y0 = FloatVector.zero(SPECIES);
     FloatVector y1 = y0;
-    int upper = FloatPackedKernel.index(n, row, 0) + lane;
-    int lower = FloatPackedKernel.index(n, row + 1, 0) + lane;
+    int upper = shift + FloatPackedKernel.index(n, row, 0) + lane;
+    int lower = shift + FloatPackedKernel.index(n, row + 1, 0) + lane;
     int upperStep = PackedTriangle.toOddColumn(n, row) * LANES;
     int lowerStep = PackedTriangle.toOddColumn(n, row + 1) * LANES;
     for (int b = lane; b < a + LANES; b += LANES) {
@@ -205,8 +205,8 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   /** The last of an odd number of rows. */
-  private static void applyToLastRow(float[] p, int n, float[] pending, int at, int row, int lane) {
-    int element = FloatPackedKernel.index(n, row, 0) + lane;
+  private static void applyToLastRow(float[] p, int shift, int n, float[] pending, int at, int row, int lane) {
+    int element = shift + FloatPackedKernel.index(n, row, 0) + lane;
     int step = PackedTriangle.toOddColumn(n, row) * LANES;
     for (int b = lane; b < n * LANES; b += LANES) {
       FloatVector value = fromArray(SPECIES, p, element);
@@ -220,20 +220,20 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
   }
 
   @Override
-  public void columns(float[] p, int n, float[] pending, int at, int first, int row, int end, float[] columns) {
+  public void columns(float[] p, int shift, int n, float[] pending, int at, int first, int row, int end, float[] columns) {
     if (first + COLUMNS > n) {
       Arrays.fill(columns, 0, (end - row) * WIDTH, 0);
     }
     for (int column = first; column < Math.min(first + COLUMNS, n); column += PackedTriangle.ROWS) {
       if (column == PackedTriangle.pairedRows(n)) {
-        copyElements(p, n, pending, at, column, row, end, columns, row);
+        copyElements(p, shift, n, pending, at, column, row, end, columns, row);
       } else {
         for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-          copyTwoColumns(p, n, pending, at + lane, column, row, end, columns, lane);
+          copyTwoColumns(p, shift, n, pending, at + lane, column, row, end, columns, lane);
         }
         if (row <= column && column < end) {
-          copyElements(p, n, pending, at, column, column, column + PackedTriangle.ROWS, columns, row);
-          copyElements(p, n, pending, at, column + 1, column, column + PackedTriangle.ROWS, columns, row);
+          copyElements(p, shift, n, pending, at, column, column, column + PackedTriangle.ROWS, columns, row);
+          copyElements(p, shift, n, pending, at, column + 1, column, column + PackedTriangle.ROWS, columns, row);
         }
       }
     }
@@ -241,7 +241,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
 
   /** Copies two columns whose rows are a pair, except for the elements of this pair at the diagonal. */
   private static void copyTwoColumns(
-      float[] p, int n, float[] pending, int q, int column, int row, int end, float[] columns, int lane) {
+      float[] p, int shift, int n, float[] pending, int q, int column, int row, int end, float[] columns, int lane) {
     int r = q + n * LANES;
     int s = r + n * LANES;
     int t = s + n * LANES;
@@ -257,8 +257,8 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     FloatVector t1 = fromArray(SPECIES, pending, t + own + LANES).mul(minus);
     int target = column % COLUMNS * LANES - row * WIDTH + lane;
     for (int a = row; a < Math.min(end, column); a++) {
-      int left = FloatPackedKernel.index(n, column, a) + lane;
-      int right = FloatPackedKernel.index(n, column + 1, a) + lane;
+      int left = shift + FloatPackedKernel.index(n, column, a) + lane;
+      int right = shift + FloatPackedKernel.index(n, column + 1, a) + lane;
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
       FloatVector sa = fromArray(SPECIES, pending, s + a * LANES);
@@ -267,7 +267,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
       t1.fma(ta, s1.fma(sa, r1.fma(ra, q1.fma(qa, fromArray(SPECIES, p, right))))).intoArray(columns, target + a * WIDTH + LANES);
     }
     for (int a = Math.max(row, column + PackedTriangle.ROWS); a < end; a++) {
-      int element = FloatPackedKernel.index(n, a, column) + lane;
+      int element = shift + FloatPackedKernel.index(n, a, column) + lane;
       int next = element + PackedTriangle.toOddColumn(n, a) * LANES;
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
@@ -280,9 +280,9 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
 
   /** Copies the elements of a column from one row to another. {@code row}: first row in {@code columns}. */
   private static void copyElements(
-      float[] p, int n, float[] pending, int at, int column, int from, int to, float[] columns, int row) {
+      float[] p, int shift, int n, float[] pending, int at, int column, int from, int to, float[] columns, int row) {
     for (int a = from; a < to; a++) {
-      int element = FloatPackedKernel.index(n, Math.max(a, column), Math.min(a, column));
+      int element = shift + FloatPackedKernel.index(n, Math.max(a, column), Math.min(a, column));
       int target = (a - row) * WIDTH + column % COLUMNS * LANES;
       for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
         FloatVector value = fromArray(SPECIES, p, element + lane);

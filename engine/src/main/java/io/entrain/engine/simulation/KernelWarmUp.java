@@ -108,8 +108,8 @@ public final class KernelWarmUp {
     float[] pending = new float[FloatPackedKernel.PENDING_STEPS * INPUTS * LaneLayout.LANES];
     float[] lanes = new float[LaneLayout.LANES];
     for (int call = 0; call < CALLS; call++) {
-      covariances.multiply(p, INPUTS, r, k);
-      covariances.applyPendingAndMultiply(p, INPUTS, pending, 0, r, k);
+      covariances.multiply(p, 0, INPUTS, r, k);
+      covariances.applyPendingAndMultiply(p, 0, INPUTS, pending, 0, r, k);
       covariances.subtractPending(INPUTS, pending, 0, 1, r, k);
       covariances.defer(INPUTS, r, k, pending, 0, lanes);
       weights.addOutput(p, 0, INPUTS, r, lanes);

@@ -46,6 +46,25 @@ class FloatCovarianceTest {
     }
   }
 
+  @Test
+  void shouldKeepTheTrianglesApartIfTheyNeedSeveralArrays() {
+    int inputs = 512;
+    int length = inputs * (inputs + 1) / 2;
+    int neurons = 66; // 42 MB
+    FloatCovariance large =
+        new FloatCovariance(layout(IntStream.rangeClosed(0, neurons).map(neuron -> neuron * inputs).toArray()), FloatPackedKernel.create());
+    float[] triangle = new float[length];
+    for (int neuron = 0; neuron < neurons; neuron += LaneLayout.LANES) {
+      Arrays.fill(triangle, neuron + 1);
+      large.set(neuron, new RealArray.Float32(triangle), 0, length);
+    }
+
+    for (int neuron = 0; neuron < neurons; neuron += LaneLayout.LANES) {
+      large.copy(neuron, new RealArray.Float32(triangle), 0);
+      assertThat(new float[] {triangle[0], triangle[length - 1]}).containsOnly(neuron + 1);
+    }
+  }
+
   private static float[] lowerTriangle(DMatrixRMaj matrix) {
     int n = matrix.getNumRows();
     float[] triangle = new float[n * (n + 1) / 2];

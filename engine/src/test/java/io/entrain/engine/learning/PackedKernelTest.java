@@ -43,12 +43,12 @@ class PackedKernelTest {
       float[] own = p.clone();
       float[] y = new float[FloatPackedKernel.vectorLength(n)];
       float[] next = new float[FloatPackedKernel.vectorLength(n)];
-      kernels[i].multiply(own, n, x, y);
+      kernels[i].multiply(own, 0, n, x, y);
       kernels[i].subtractPending(n, q, 5, 4, x, y);
       float[] scales = new float[LANES];
       kernels[i].defer(n, x, y, next, 0, scales);
       float[] product = new float[FloatPackedKernel.vectorLength(n)];
-      kernels[i].applyPendingAndMultiply(own, n, q, 5, x, product);
+      kernels[i].applyPendingAndMultiply(own, 0, n, q, 5, x, product);
       results[i] = concat(own, y, next, scales, product);
     }
     assertThat(results[1]).isEqualTo(results[0]);
@@ -66,13 +66,13 @@ class PackedKernelTest {
     for (int i = 0; i < 2; i++) {
       double[] own = p.clone();
       double[] y = new double[DoublePackedKernel.vectorLength(n)];
-      kernels[i].multiply(own, n, x, y);
+      kernels[i].multiply(own, 0, n, x, y);
       kernels[i].subtractPending(n, q, 0, 2, x, y);
       double[] next = new double[DoublePackedKernel.vectorLength(n)];
       double[] scales = new double[LANES];
       kernels[i].defer(n, x, y, next, 0, scales);
       double[] product = new double[DoublePackedKernel.vectorLength(n)];
-      kernels[i].applyPendingAndMultiply(own, n, q, 0, x, product);
+      kernels[i].applyPendingAndMultiply(own, 0, n, q, 0, x, product);
       results[i] = Stream.of(own, y, next, scales, product).flatMapToDouble(DoubleStream::of).toArray();
     }
     assertThat(results[1]).isEqualTo(results[0]);
@@ -86,12 +86,12 @@ class PackedKernelTest {
     double[] p = doubles(random, DoublePackedKernel.length(n));
     double[] q = Arrays.copyOf(doubles(random, 2 * n * LANES), DoublePackedKernel.PENDING_STEPS * n * LANES);
     double[][] columns = new double[2][(end - row) * DoublePackedKernel.WIDTH];
-    new DoubleScalarPackedKernel().columns(p, n, q, 0, first, row, end, columns[0]);
+    new DoubleScalarPackedKernel().columns(p, 0, n, q, 0, first, row, end, columns[0]);
     DoublePackedKernel kernel = new DoubleVectorPackedKernel();
-    kernel.columns(p, n, q, 0, first, row, end, columns[1]);
+    kernel.columns(p, 0, n, q, 0, first, row, end, columns[1]);
     assertThat(columns[1]).isEqualTo(columns[0]);
     kernel.applyPendingAndMultiply(
-        p, n, q, 0, new double[DoublePackedKernel.vectorLength(n)], new double[DoublePackedKernel.vectorLength(n)]);
+        p, 0, n, q, 0, new double[DoublePackedKernel.vectorLength(n)], new double[DoublePackedKernel.vectorLength(n)]);
     for (int lane = 0; lane < LANES; lane++) {
       DMatrixRMaj updated = matrix(p, n, lane);
       for (int a = row; a < end; a++) {
@@ -115,9 +115,9 @@ class PackedKernelTest {
     double[] after = new double[DoublePackedKernel.vectorLength(n)];
     double[] updated = p.clone();
     DoublePackedKernel kernel = new DoubleVectorPackedKernel();
-    kernel.multiply(p, n, x, before);
+    kernel.multiply(p, 0, n, x, before);
     kernel.subtractPending(n, q, 0, steps, x, before);
-    kernel.applyPendingAndMultiply(updated, n, q, 0, x, after);
+    kernel.applyPendingAndMultiply(updated, 0, n, q, 0, x, after);
     for (int lane = 0; lane < LANES; lane++) {
       DMatrixRMaj expected = matrix(p, n, lane);
       for (int step = 0; step < steps; step++) {
@@ -152,13 +152,13 @@ class PackedKernelTest {
     float[] widerY = new float[FloatPackedKernel.vectorLength(padded)];
     float[] wider = padded(p, n, padded);
     FloatPackedKernel kernel = new FloatVectorPackedKernel();
-    kernel.multiply(wider, padded, widerX, widerY);
+    kernel.multiply(wider, 0, padded, widerX, widerY);
     kernel.subtractPending(padded, widerQ, 0, steps, widerX, widerY);
-    kernel.multiply(p, n, x, y);
+    kernel.multiply(p, 0, n, x, y);
     kernel.subtractPending(n, q, 0, steps, x, y);
     assertThat(Arrays.copyOf(widerY, y.length)).isEqualTo(y);
-    kernel.applyPendingAndMultiply(wider, padded, widerQ, 0, widerX, widerY);
-    kernel.applyPendingAndMultiply(p, n, q, 0, x, y);
+    kernel.applyPendingAndMultiply(wider, 0, padded, widerQ, 0, widerX, widerY);
+    kernel.applyPendingAndMultiply(p, 0, n, q, 0, x, y);
     assertThat(Arrays.copyOf(widerY, y.length)).isEqualTo(y);
     assertThat(wider).isEqualTo(padded(p, n, padded));
   }

@@ -50,7 +50,7 @@ class QuantizedCovarianceTest {
       }
     }
     float[] expected = new float[r.length];
-    new FloatScalarPackedKernel().multiply(p, inputs, r, expected);
+    new FloatScalarPackedKernel().multiply(p, 0, inputs, r, expected);
     float[] k = new float[r.length];
     covariance.update(0, r, k);
     assertThat(k).isEqualTo(expected);
