@@ -5,6 +5,7 @@ import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunRecord;
+import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.store.EpochClaim;
 import io.entrain.cluster.run.store.RunEntry;
 import io.entrain.cluster.run.store.RunRecordStore;
@@ -87,7 +88,7 @@ public final class SubmittedRun implements SupervisedRun {
 
   private void load(EpochClaim current) {
     RunRecord found = store.load(entry.id(), warnings).orElse(record);
-    if (found.state().active()) {
+    if (found.state().active() && found.state() != RunState.PAUSED) { // a paused run has nothing to recover from
       Failure loss = current.previousNode().map(this::lossBefore).orElse(Failure.loss("its supervisor was lost"));
       found = found.after(RunCommand.RECOVER, loss.message(), Instant.now());
       store.save(found, current);

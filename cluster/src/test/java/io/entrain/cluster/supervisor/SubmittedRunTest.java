@@ -7,6 +7,7 @@ import io.entrain.cluster.protocol.Failure;
 import io.entrain.cluster.run.Cause;
 import io.entrain.cluster.run.ClaimLostException;
 import io.entrain.cluster.run.RunCommand;
+import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunState;
 import io.entrain.cluster.run.store.EpochClaim;
 import io.entrain.cluster.run.store.RunEntry;
@@ -152,5 +153,21 @@ class SubmittedRunTest {
     }
     assertThat(contents).isNotEmpty();
     return contents;
+  }
+
+  @Test
+  void shouldTakeOverAPausedRunAsItIs() {
+    RunRecord paused;
+    try (SubmittedRun before = open()) {
+      before.beginEpoch();
+      before.begin(StartingPoint.beginning(1), TaskChoice.inTurn(1));
+      before.change(RunCommand.PAUSE, "");
+      paused = before.record();
+    }
+    try (SubmittedRun after = open()) {
+      after.beginEpoch();
+      assertThat(after.record()).isEqualTo(paused);
+      assertThat(after.takeLossBefore()).isEmpty();
+    }
   }
 }
