@@ -5,6 +5,7 @@ import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.RunText;
 import io.entrain.cli.output.TextTable;
 import io.entrain.client.ControlClient;
+import io.entrain.cluster.protocol.MissingNode;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -45,8 +46,9 @@ public final class NodesCommand extends ClientCommand {
     }
     table.lines().forEach(out()::println);
     for (JsonNode node : answer.path("missing")) {
-      String since = RunText.second(node.path("since"));
-      out().println(node.path("name").asText() + " is " + node.path("status").asText() + ": no answer since " + since);
+      String status = node.path("status").asText();
+      String when = status.equals(MissingNode.STOPPED) ? "it left the cluster at " : "no answer since ";
+      out().println(node.path("name").asText() + " is " + status + ": " + when + RunText.second(node.path("since")));
     }
     answer.path("problems").forEach(problem -> out().println(problem.asText()));
   }

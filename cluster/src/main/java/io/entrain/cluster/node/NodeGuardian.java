@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.receptionist.Receptionist;
 import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.ClusterEvent.MemberEvent;
+import akka.cluster.ClusterEvent.MemberExited;
 import akka.cluster.ClusterEvent.MemberJoined;
 import akka.cluster.ClusterEvent.MemberRemoved;
 import akka.cluster.ClusterEvent.MemberUp;
@@ -171,7 +172,7 @@ final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
       case MemberJoined _ when event.member().equals(self()) -> getContext().getSelf().tell(CheckMembers.CHECK_MEMBERS);
       case MemberUp _ -> missing.returned(name);
       case MemberRemoved removed when removed.previousStatus().equals(MemberStatus.down()) -> missing.lost(name, Instant.now());
-      case MemberRemoved _ -> missing.left(name);
+      case MemberExited _, MemberRemoved _ -> missing.stopped(name, Instant.now());
       default -> {}
     }
   }

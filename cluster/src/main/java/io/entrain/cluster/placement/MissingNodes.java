@@ -3,6 +3,7 @@ package io.entrain.cluster.placement;
 import io.entrain.cluster.protocol.MissingNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,12 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The nodes that cannot be reached, or were removed from the cluster for this reason, by name. Each node keeps this list, so that it knows
- * about the leading node when it takes its place. Thread-safe.
+ * The nodes that cannot be reached, or are no longer in the cluster, by name. Each node keeps this list, so that it knows about the leading
+ * node when it takes its place. Thread-safe.
  */
 public final class MissingNodes {
   /** A node may never return, because its successor has another name. */
   private static final Duration SHOWN = Duration.ofDays(7);
+  /** A batch system may stop hundreds of nodes in this time. */
+  private static final int MAX_STOPPED = 20;
 
   private final Map<String, MissingNode> missing = new TreeMap<>();
   private final Set<String> downed = new HashSet<>();
@@ -33,14 +36,20 @@ public final class MissingNodes {
   /** Records that a member was removed without having left. */
   public synchronized void lost(String name, Instant now) {
     MissingNode before = missing.get(name);
-    missing.put(name, new MissingNode(name, MissingNode.LOST, before == null ? now : before.since()));
+    missing.put(name, new MissingNode(name, MissingNode.LOST, before == null || isStopped(before) ? now : before.since()));
     downed.add(name);
   }
 
-  /** Records that a member has left in order. */
-  public synchronized void left(String name) {
-    missing.remove(name);
+  /** Records that a member has left in order. Only the last of these nodes are kept. */
+  public synchronized void stopped(String name, Instant now) {
+    missing.put(name, new MissingNode(name, MissingNode.STOPPED, now));
     downed.remove(name);
+    missing.values().stream().filter(MissingNodes::isStopped).sorted(Comparator.comparing(MissingNode::since).reversed())
+        .skip(MAX_STOPPED).map(MissingNode::name).toList().forEach(missing::remove);
+  }
+
+  private static boolean isStopped(MissingNode node) {
+    return node.status().equals(MissingNode.STOPPED);
   }
 
   /**

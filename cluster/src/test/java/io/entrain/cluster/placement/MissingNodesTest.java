@@ -31,11 +31,29 @@ class MissingNodesTest {
   }
 
   @Test
-  void shouldForgetANodeThatLeaves() {
+  void shouldListANodeThatHasLeftAsStoppedUntilItReturns() {
     nodes.lost("n2", FIRST);
-    nodes.left("n2");
-    assertThat(nodes.list(LATER)).isEmpty();
+    nodes.stopped("n2", LATER);
+    assertThat(nodes.list(LATER)).containsExactly(new MissingNode("n2", "stopped", LATER));
     assertThat(nodes.wasDowned("n2")).isFalse();
+    nodes.returned("n2");
+    assertThat(nodes.list(LATER)).isEmpty();
+  }
+
+  @Test
+  void shouldNotDateTheLossOfANodeFromAnEarlierStop() {
+    nodes.stopped("n2", FIRST);
+    nodes.lost("n2", LATER);
+    assertThat(nodes.list(LATER)).containsExactly(new MissingNode("n2", "lost", LATER));
+  }
+
+  @Test
+  void shouldKeepTheLastTwentyStoppedNodesAndAllLostOnes() {
+    nodes.lost("lost", FIRST);
+    for (int job = 1; job <= 22; job++) {
+      nodes.stopped("job" + job, FIRST.plusSeconds(job));
+    }
+    assertThat(nodes.list(LATER)).extracting(MissingNode::name).hasSize(21).contains("lost", "job3").doesNotContain("job1", "job2");
   }
 
   @Test
