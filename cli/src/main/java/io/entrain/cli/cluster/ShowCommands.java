@@ -93,6 +93,7 @@ public final class ShowCommands {
       line("stage", view.path("stage").asText());
       line("tasks", RunText.tasks(view));
       line("loops", RunText.job(view).isEmpty() || loop.isObject() ? RunText.loops(view) : "");
+      line("worked", RunText.worked(view));
       line("time left", RunText.timeLeft(view, now));
       if (loop.isObject()) {
         line(

@@ -88,6 +88,12 @@ public final class RunText {
     return time(Duration.ofMillis(Math.round(1000 * left * loop.path("elapsed_seconds").asDouble())));
   }
 
+  /** The time in which a run has worked, such as {@code 3m12s}; empty if it is not known. */
+  public static String worked(JsonNode run) {
+    JsonNode seconds = run.path("worked_seconds");
+    return seconds.isNumber() ? time(Duration.ofSeconds(Math.round(seconds.asDouble()))) : "";
+  }
+
   /** Time since an instant, such as {@code 3m12s}; "-" if there is none. */
   public static String age(JsonNode instant, Instant now) {
     return instant.isTextual() ? time(Duration.between(Instant.parse(instant.asText()), now)) : "-";

@@ -93,7 +93,7 @@ final class RunHandlers {
     if (!progress.reason().isEmpty() && !owners.admits(run.directory(), caller)) {
       progress = new RunView.Progress(
           progress.completedLoop(), progress.lastLoop(), progress.checkpointLoop(), progress.recoveries(), "", progress.lastLoopResult(),
-          progress.lastProgress());
+          progress.lastProgress(), progress.workedSeconds());
     }
     return new RunView(
         run.id(), run.key(), owners.nameOf(run.directory(), caller), run.state(), run.priority(), run.settings(), progress,

@@ -46,8 +46,9 @@ public record RunView(
    * @param reason why it failed, is paused, is recovering or waits, or the last warning about its learning; empty: none
    * @param lastLoopResult result of the last completed loop; null: not known
    * @param lastProgress when it last completed a loop or another step, or else when it started; null: it has not started, or has ended
+   * @param workedSeconds time in which it has worked, without pauses, waits and outages; null: it has not started, or this is not known
    */
   public record Progress(
       int completedLoop, int lastLoop, int checkpointLoop, int recoveries, String reason, @Nullable LoopView lastLoopResult,
-      @Nullable Instant lastProgress) {}
+      @Nullable Instant lastProgress, @Nullable Double workedSeconds) {}
 }

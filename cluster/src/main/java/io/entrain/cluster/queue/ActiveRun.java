@@ -121,12 +121,7 @@ final class ActiveRun {
         event(Kind.CHECKPOINT, Cause.PROGRESS, "checkpoint of loop " + loop + " is complete");
       }
       case TrainingEvent.ProcessorsUsed(String reason) -> event(Kind.WARNING, Cause.PROGRESS, Backend.PROCESSORS_USED + reason);
-      case TrainingEvent.Warned(String message, Cause cause) -> {
-        if (cause == Cause.INPUT) {
-          queue.observed(entry).warning = message;
-        }
-        event(Kind.WARNING, cause, message);
-      }
+      case TrainingEvent.Warned(String message, Cause cause) -> event(Kind.WARNING, cause, message);
       case TrainingEvent.StoppedEarly(String why) -> event(Kind.STOPPED_EARLY, Cause.PROGRESS, why);
       case TrainingEvent.Initialised(InitReport report) -> event(Kind.INITIALISED, Cause.PROGRESS, text(report));
       case TrainingEvent.EpochStarted(long epoch, List<NodeShare> nodes) -> onStarted(nodes, "epoch " + epoch + " on " + text(nodes));
@@ -163,9 +158,7 @@ final class ActiveRun {
   }
 
   private void onLoop(LoopView loop) {
-    ObservedRun seen = queue.observed(entry);
-    seen.lastLoop = seen.lastLoop == null ? loop : loop.after(seen.lastLoop);
-    seen.lastProgress = Instant.now();
+    queue.observed(entry).lastProgress = Instant.now();
     events.add(entry, directory, Kind.LOOP, Cause.PROGRESS, state, loopText(loop), loop);
   }
 

@@ -2,10 +2,10 @@ package io.entrain.cluster.queue;
 
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.RunHistory;
 import io.entrain.files.Json;
 import io.entrain.files.LineReader;
 import io.entrain.files.TextFile;
-import io.entrain.training.LoopView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -70,11 +70,40 @@ final class EventLog {
     return Math.max(clock.millis() << CLOCK_SHIFT, stored);
   }
 
-  /** The result of the last loop of a run, if it is among the last events in the data directory. */
-  static Optional<LoopView> lastLoop(Path directory, String run) {
-    return lastEvents(directory).filter(event -> run.equals(event.run()))
-        .flatMap(event -> Stream.ofNullable(event.loop()))
-        .reduce((before, now) -> now.after(before));
+  /**
+   * Brings the histories of runs up to date with the file in their data directory, which is read once for all of them. If it cannot be
+   * read, they stay incomplete.
+   *
+   * @param known the histories so far, by the ids of the runs
+   */
+  static Map<String, RunHistory> histories(Path directory, Map<String, RunHistory> known) {
+    Map<String, RunHistory> histories = new HashMap<>(known);
+    try (LineReader lines = new LineReader(directory.resolve(FILE))) {
+      lines.seek(firstUnknown(lines, known));
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        parse(line).forEach(
+            event -> histories.computeIfPresent(
+                event.run(), (_, history) -> event.number() > history.lastEvent() ? ObservedRun.after(history, event) : history));
+      }
+    } catch (NoSuchFileException e) {
+      LOG.debug("there are no events in {}", directory, e);
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the last loops and times of runs may be missing, because {} cannot be read: {}", directory.resolve(FILE), e.toString());
+    }
+    return histories;
+  }
+
+  /** An offset before which the histories include all events of their runs. */
+  private static long firstUnknown(LineReader lines, Map<String, RunHistory> known) throws IOException {
+    if (known.containsValue(RunHistory.NONE)) {
+      return 0;
+    }
+    long first = lines.size();
+    for (Map.Entry<String, RunHistory> run : known.entrySet()) {
+      skipKnown(lines, run.getKey(), run.getValue().lastEvent());
+      first = Math.min(first, lines.position());
+    }
+    return first;
   }
 
   /** When a run last completed a loop or printed a line, if this is among the last events in the data directory. */

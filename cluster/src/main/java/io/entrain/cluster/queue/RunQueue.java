@@ -7,12 +7,12 @@ import io.entrain.cluster.memory.Footprint;
 import io.entrain.cluster.placement.NodeProtocol;
 import io.entrain.cluster.protocol.ControlProtocol;
 import io.entrain.cluster.protocol.JobProgress;
+import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunView;
 import io.entrain.cluster.run.FailureKind;
 import io.entrain.cluster.run.Job;
 import io.entrain.cluster.run.RunCommand;
 import io.entrain.cluster.run.RunId;
-import io.entrain.cluster.run.RunProgress;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.run.RunState;
@@ -70,7 +70,7 @@ final class RunQueue {
   private final SchedulerSettings settings;
   private final ConfinedRoots roots;
   private final RunRegistry registry;
-  private final Map<RunId, ObservedRun> observed = new HashMap<>();
+  private final ObservedRuns observed;
   private final RunWaits waits = new RunWaits();
   /** The problems of the index that were logged. */
   private Set<String> problems = Set.of();
@@ -84,6 +84,7 @@ final class RunQueue {
     roots = ConfinedRoots.of("root", List.of(settings.root()));
     registry = new RunRegistry(roots.roots().getFirst(), settings.queue(), ThreadLocalRandom.current());
     registry.index().removeLeftovers();
+    observed = new ObservedRuns(registry);
   }
 
   RunRegistry.Overview overview() {
@@ -159,7 +160,7 @@ final class RunQueue {
     List<RunId> ended =
         runs.stream().map(RunStatus::entry).filter(run -> RunDependencies.isIn(run, directory)).map(RunEntry::id).toList();
     registry.index().remove(ended);
-    ended.forEach(observed::remove);
+    ended.forEach(observed::forget);
     return new ControlProtocol.Removed(ended.size(), trash);
   }
 
@@ -194,7 +195,7 @@ final class RunQueue {
   void finish(RunEntry entry) {
     try {
       if (recordStatus(entry).state().ended()) {
-        registry.prune(settings.endedRuns()).forEach(observed::remove);
+        registry.prune(settings.endedRuns()).forEach(observed::forget);
       } else {
         postpone(entry);
       }
@@ -267,7 +268,12 @@ final class RunQueue {
   }
 
   ObservedRun observed(RunEntry entry) {
-    return observed.computeIfAbsent(entry.id(), _ -> new ObservedRun(entry));
+    return observed.of(entry);
+  }
+
+  /** Adds a new event to the history of its run. */
+  void observe(RunEntry entry, RunEvent event) {
+    observed.add(entry, event);
   }
 
   /**
@@ -321,15 +327,8 @@ final class RunQueue {
     }
   }
 
-  /** The view of one run. Unlike a list, it also has the result of a last loop that an earlier leading node has seen. */
   RunView view(RunEntry entry) {
-    RunStatus run = status(entry);
-    RunProgress progress = run.record().progress();
-    ObservedRun seen = observed(entry);
-    if (seen.lastLoop == null && (progress.completedLoop() > 0 || progress.hasBegun())) {
-      seen.lastLoop = EventLog.lastLoop(registry.directoryOf(entry.request()), entry.id().value()).orElse(null);
-    }
-    return view(run);
+    return view(status(entry));
   }
 
   private RunStatus status(RunEntry entry) {

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -78,9 +79,10 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     queue = new RunQueue(settings);
     demands = new Demands(queue::footprint);
     ReplySender replies = (recipient, reply) -> ReliableDelivery.reply(context.getSystem(), recipient, reply);
+    BiConsumer<RunEntry, RunEvent> observer = queue::observe;
     events = new EventFeed(
-        timers, EventLog.begin(InstantSource.system(), queue.directories()), new Notifier(settings.notification(), settings.root())::on,
-        replies);
+        timers, EventLog.begin(InstantSource.system(), queue.directories()),
+        observer.andThen(new Notifier(settings.notification(), settings.root())::on), replies);
     OperationFile file = new OperationFile(settings.queue());
     operations =
         new OperationLog(Long.toString(System.currentTimeMillis(), Character.MAX_RADIX), OPERATIONS, file.load(OPERATIONS), file::append);
@@ -225,7 +227,8 @@ public final class RunScheduler extends AbstractOnMessageBehavior<RunScheduler.C
     try {
       RunState state = queue.recordStatus(entry).state();
       if (wait.ordinary()) {
-        events.addQuietly(entry, queue.directory(entry), RunEvent.Kind.WAITING, Cause.PROGRESS, state, wait.text(), null);
+        RunEvent event = events.addQuietly(entry, queue.directory(entry), RunEvent.Kind.WAITING, Cause.PROGRESS, state, wait.text(), null);
+        queue.observe(entry, event);
       } else {
         events.add(entry, queue.directory(entry), RunEvent.Kind.WAITING, Cause.USER, state, wait.text(), null);
       }

@@ -109,7 +109,7 @@ class ApiAccessTest {
     return new RunView(
         person, "key", person.equals("nobody") ? "copied" : "@" + person + "/study", RunState.FAILED, 0,
         new RunOptions(TrainOptions.ofLoops(1), 0),
-        new RunView.Progress(0, 1, 0, 0, "a secret of " + person, null, null), new RunTimes(NOON, NOON, NOON, NOON),
+        new RunView.Progress(0, 1, 0, 0, "a secret of " + person, null, null, null), new RunTimes(NOON, NOON, NOON, NOON),
         new RunView.Sharing(0, "", "", ""), JobProgress.NONE);
   }
 

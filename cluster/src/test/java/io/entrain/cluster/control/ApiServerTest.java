@@ -67,7 +67,7 @@ class ApiServerTest {
           RunState.RUNNING,
           0,
           new RunOptions(TrainOptions.ofLoops(10), 0),
-          new RunView.Progress(3, 10, 2, 0, "", null, NOON),
+          new RunView.Progress(3, 10, 2, 0, "", null, NOON, 1.5),
           new RunTimes(NOON, NOON, NOON, null),
           new RunView.Sharing(0, "", "", "waits for \"n1\""),
           JobProgress.NONE);

@@ -3,6 +3,7 @@ package io.entrain.cluster.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.entrain.cluster.run.RunCommand;
+import io.entrain.cluster.run.RunHistory;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.cluster.run.Samples;
@@ -24,7 +25,7 @@ class FairOrderTest {
       queue.add(
           new RunEntry(
               new RunId(owner + run), request, priority, ++clock, Instant.ofEpochSecond(clock), Samples.queued(), "",
-              new RunEntry.Tasks(0, 0)));
+              new RunEntry.Tasks(0, 0), RunHistory.NONE));
     }
   }
 

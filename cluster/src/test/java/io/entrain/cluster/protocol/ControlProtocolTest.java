@@ -43,7 +43,7 @@ class ControlProtocolTest {
                 "--format=svg", "--spikes=all")))
         .map(
             job -> new RunView(
-                "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null),
+                "run", "key", "data", RunState.QUEUED, 0, RunOptions.of(job), new RunView.Progress(0, 0, 0, 0, "", null, null, null),
                 new RunTimes(noon, null, noon, null),
                 new RunView.Sharing(0, "", "", ""), JobProgress.NONE))
         .toList();
@@ -58,7 +58,7 @@ class ControlProtocolTest {
     Instant noon = Instant.parse("2026-11-24T12:00:00Z");
     RunView run = new RunView(
         "run", "key", "data", RunState.RUNNING, 2, new RunOptions(TrainOptions.ofLoops(8).from(new RestorePoint.Loop(4)), 0),
-        new RunView.Progress(5, 12, 4, 0, "", new LoopView(5, 1, 0.5, 6, 0.25, List.of(0.25), "00ff", null), noon),
+        new RunView.Progress(5, 12, 4, 0, "", new LoopView(5, 1, 0.5, 6, 0.25, List.of(0.25), "00ff", null), noon, 2.5),
         new RunTimes(noon, noon, noon, null), new RunView.Sharing(2, "ada", "bob", "waits for 2 nodes"),
         new JobProgress("training", 1, 2));
     ControlProtocol.Runs sent = new ControlProtocol.Runs(List.of(run), Map.of("running", 1L), List.of(), 7);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.entrain.cluster.protocol.RunEvent;
 import io.entrain.cluster.protocol.RunEvent.Kind;
 import io.entrain.cluster.run.Cause;
+import io.entrain.cluster.run.RunHistory;
 import io.entrain.cluster.run.RunState;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
@@ -124,8 +125,9 @@ class EventLogTest {
     add(earlier, "a", directory, Kind.LOOP, "loop 2", last);
     add(earlier, "b", "loop 1");
 
-    assertThat(EventLog.lastLoop(directory, "a")).contains(last);
-    assertThat(EventLog.lastLoop(directory, "c")).isEmpty();
+    Map<String, RunHistory> histories = EventLog.histories(directory, Map.of("a", RunHistory.NONE, "c", RunHistory.NONE));
+    assertThat(histories.get("a").lastLoop()).isEqualTo(last);
+    assertThat(histories.get("c")).isEqualTo(RunHistory.NONE);
   }
 
   /** Clients continue after the last number that they know. */

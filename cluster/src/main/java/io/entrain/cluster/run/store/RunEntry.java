@@ -1,11 +1,14 @@
 package io.entrain.cluster.run.store;
 
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.entrain.cluster.run.RunHistory;
 import io.entrain.cluster.run.RunId;
 import io.entrain.cluster.run.RunRecord;
 import io.entrain.cluster.run.RunRequest;
 import io.entrain.config.upgrade.EarlierRuns;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
+import io.entrain.files.Json;
 import io.entrain.files.JsonFields;
 import io.entrain.training.experiment.ExperimentIdentity;
 import java.nio.file.Files;
@@ -22,9 +25,11 @@ import java.util.Optional;
  * @param lastKnown last known state of the run; also available when the data directory was removed or replaced
  * @param changedBy who last changed its state or priority; empty: nobody, the holder of the cluster's token, or not known
  * @param tasks the last known counts of the tasks of its job
+ * @param history its last stored history. Earlier releases have stored none
  */
 public record RunEntry(
-    RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks) {
+    RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks,
+    RunHistory history) {
   /** Order of the queue. Runs with the same position are ordered by id. */
   public static final Comparator<RunEntry> BY_ORDER =
       Comparator.comparingInt(RunEntry::priority).reversed().thenComparingLong(RunEntry::order).thenComparing(entry -> entry.id().value());
@@ -36,7 +41,8 @@ public record RunEntry(
 
   /** Creates the entry of a new run. */
   public RunEntry(RunId id, RunRequest request, long order, Instant submitted) {
-    this(id, request, 0, order, submitted, RunRecord.queued(id, request.key(), request.options(), submitted), "", Tasks.NONE);
+    RunRecord queued = RunRecord.queued(id, request.key(), request.options(), submitted);
+    this(id, request, 0, order, submitted, queued, "", Tasks.NONE, RunHistory.NONE);
   }
 
   /** The state of the run before it starts. */
@@ -60,19 +66,23 @@ public record RunEntry(
   }
 
   public RunEntry withPriority(int newPriority) {
-    return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy, tasks);
+    return new RunEntry(id, request, newPriority, order, submitted, lastKnown, changedBy, tasks, history);
   }
 
   public RunEntry withChangedBy(String person) {
-    return new RunEntry(id, request, priority, order, submitted, lastKnown, person, tasks);
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, person, tasks, history);
   }
 
   RunEntry withLastKnown(RunRecord record) {
-    return new RunEntry(id, request, priority, order, submitted, record, changedBy, tasks);
+    return new RunEntry(id, request, priority, order, submitted, record, changedBy, tasks, history);
   }
 
   public RunEntry withTasks(Tasks counts) {
-    return new RunEntry(id, request, priority, order, submitted, lastKnown, changedBy, counts);
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, changedBy, counts, history);
+  }
+
+  public RunEntry withHistory(RunHistory newHistory) {
+    return new RunEntry(id, request, priority, order, submitted, lastKnown, changedBy, tasks, newHistory.stored());
   }
 
   String render() {
@@ -90,6 +100,9 @@ public record RunEntry(
     if (tasks.total > 0) {
       json.put("tasks_done", tasks.done);
       json.put("tasks", tasks.total);
+    }
+    if (!history.equals(RunHistory.NONE)) {
+      json.putRawValue("history", new RawValue(Json.exactText(history)));
     }
     return ChecksummedJson.render(json);
   }
@@ -110,6 +123,15 @@ public record RunEntry(
         lastKnown.submitKey(), fields.text("directory"), experiment, lastKnown.options(), fields.integer("nodes"), fields.text("owner"));
     return new RunEntry(
         lastKnown.id(), request, fields.integer("priority"), fields.longInteger("order"), fields.instant("submitted"), lastKnown,
-        fields.text("changed_by"), fields.has("tasks") ? new Tasks(fields.integer("tasks_done"), fields.integer("tasks")) : Tasks.NONE);
+        fields.text("changed_by"), fields.has("tasks") ? new Tasks(fields.integer("tasks_done"), fields.integer("tasks")) : Tasks.NONE,
+        fields.has("history") ? history(fields) : RunHistory.NONE);
+  }
+
+  private static RunHistory history(JsonFields fields) {
+    try {
+      return Json.readExact(fields.object("history").node().toString(), RunHistory.class);
+    } catch (IllegalArgumentException e) {
+      throw fields.damage("field history is invalid", e);
+    }
   }
 }
