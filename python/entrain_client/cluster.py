@@ -86,6 +86,10 @@ class Cluster:
         """The nodes of the cluster."""
         return self.request("GET", "nodes")["nodes"]
 
+    def missing_nodes(self) -> List[Record]:
+        """The nodes that are unreachable, lost or stopped: their ``name``, their ``status``, and ``since`` when."""
+        return self.request("GET", "nodes")["missing"]
+
     def submit(
         self,
         directory: Union[str, Path],
@@ -395,7 +399,7 @@ class Run:
         return f"run {self.name}"
 
     def status(self) -> Record:
-        """State and progress of the run, its ``owner``, and what it is ``waiting_for``.
+        """State and progress of the run, its ``owner``, its ``worked_seconds``, and what it is ``waiting_for``.
 
         A running job has a ``stage``. A cross-validation or a sweep has ``tasks`` and ``tasks_done``.
         """
