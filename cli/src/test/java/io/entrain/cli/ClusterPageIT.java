@@ -153,6 +153,70 @@ class ClusterPageIT {
   }
 
   @Test
+  void shouldShowWhatALaterRunWritesIntoTheDirectoryOfTheChosenOne() throws IOException, InterruptedException {
+    run("submit", "data", "-n", 2, "--wait");
+    try (Browser page = open(address, "2 of 2")) {
+      page.click("data");
+      page.awaitText("Repeat and cite");
+      run("perturb", "data", "--silence", "10%", "--from", "0s", "--to", "0.1s", "-n", 2, "--submit", "--wait");
+      page.await("data.perturbations.length === 1 && document.querySelector('#perturbations')");
+      page.await("data.events.filter(event => event.kind === 'ended').length === 2");
+      assertThat(page.evaluate("document.querySelector('#events tbody tr').innerText")).contains("the run is completed");
+      run("submit", "data", "-n", 3, "-r", "latest", "--wait");
+      page.await("data.curve.loop_s.x.join() === '" + loops(5) + "'");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldBringTheResultsOfAClickedRunIntoView() throws IOException, InterruptedException {
+    for (int number = 0; number < 6; number++) {
+      run("submit", "data", "-n", MANY);
+    }
+    try (Browser page = open(address, "n1 (leads)").width(1200)) {
+      for (int click = 0; click < 2; click++) {
+        page.click("data");
+        page.await(inView("#chosen h1") + " && " + inView("#chosen .card"));
+        page.click("Back to the runs");
+        page.await(inView("tr.chosen") + " && scrollY === 0");
+      }
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  private static String inView(String selector) {
+    return "(box => box.top >= 0 && box.bottom <= innerHeight)(document.querySelector('" + selector + "').getBoundingClientRect())";
+  }
+
+  @Test
+  void shouldShowTheSameRowsAndTimesOfWorkAfterARestart() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    run("submit", "data", "-n", 2, "--wait");
+    // The age of the last progress is the only text that may change.
+    String rows = "[...document.querySelectorAll('tbody tr')].filter(row => row.querySelector('.id'))"
+        + ".map(row => row.innerText.replace(/last progress.*/, '')).join()";
+    String before;
+    try (Browser page = open(address, "2 of 2")) {
+      for (String command : List.of("cancel", "pause")) {
+        run("submit", "data", "-n", MANY, "-r", "latest");
+        page.awaitText(" left");
+        run(command, "data");
+        page.await("!document.body.innerText.includes(' left')");
+      }
+      page.open(address + "/?", "paused");
+      before = page.evaluate(rows);
+    }
+    assertThat(before).containsPattern("(?s)(correlation .*worked for \\d+ second.*){3}");
+    stop();
+    startNode(Map.of());
+    try (Browser page = open(address, "n1 (leads)")) {
+      assertThat(page.evaluate(rows)).isEqualTo(before);
+      page.evaluate("Date.now = () => new Date().getTime() + 3600000; 0");
+      page.click("resume");
+      page.await("/running[^]*worked for \\d+ second/.test(" + row("data") + ")");
+    }
+  }
+
+  @Test
   void shouldShowTheFoldsOfACrossValidation() throws IOException, InterruptedException {
     Random random = new Random(1);
     Path spikes = Files.writeString(
@@ -201,15 +265,26 @@ class ClusterPageIT {
     }
   }
 
+  private ChildJvm secondNode() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    String cluster = facts().membership().address();
+    return new ChildJvm(
+        List.of(), "node", "--root", folder.resolve("root"), "--token", token, "--name", "n2", "--port", freePortAfter(cluster),
+        "--api-port", 0, "--data-port", 0, "--threads", 1, "--join", cluster, "--log", folder.resolve("n2.log"));
+  }
+
+  @Test
+  void shouldListANodeAsStoppedAfterSigterm() throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    try (ChildJvm other = secondNode(); Browser page = open(address, "n2")) {
+      other.send("TERM");
+      page.await("/stopped\\s+since [-0-9]{10} [:0-9]{8} UTC/.test(" + row("n2") + ")");
+      assertThat(CommandRun.of("nodes", "--address", address, "--token", token).out()).contains("n2 is stopped: it left the cluster at 2");
+      assertThat(page.problems()).isEmpty();
+    }
+  }
+
   @Test
   void shouldListAKilledNodeAndSayWhyItsRunRecovers() throws IOException, InterruptedException, ExecutionException, TimeoutException {
-    String cluster = facts().membership().address();
-    try (ChildJvm other =
-        new ChildJvm(
-            List.of(), "node", "--root", folder.resolve("root"), "--token", token, "--name", "n2", "--port",
-            freePortAfter(cluster), "--api-port", 0, "--data-port", 0, "--threads", 1, "--join", cluster, "--log",
-            folder.resolve("n2.log"));
-        Browser page = open(address, "n2")) {
+    try (ChildJvm other = secondNode(); Browser page = open(address, "n2")) {
       run("submit", "data", "-n", MANY);
       page.click("data");
       page.awaitText("n2 (neurons");
@@ -257,6 +332,19 @@ class ClusterPageIT {
       page.evaluate("document.querySelector('input').value = '" + Files.readString(token).strip() + "'");
       page.click("Log in");
       page.awaitText("n1 (leads)");
+    }
+  }
+
+  @Test
+  void shouldShowThePageForAUsedLinkWhileLoggedIn() throws IOException, InterruptedException {
+    String link = CommandRun.of("link", "--address", address, "--token", token).out().strip();
+    try (Browser page = browser().open(link, "n1 (leads)")) {
+      page.open("about:blank", "").await("location.href === 'about:blank'");
+      page.open(link, "n1 (leads)");
+      assertThat(page.count(".problem, input[name=token]")).isZero();
+      page.click("Log out");
+      page.awaitText("Log in");
+      page.open(link, "the link has been used");
     }
   }
 

@@ -62,9 +62,9 @@ const progress = run => {
     ${correlation != null && detail("correlation " + fixed(correlation, 3))}`;
 };
 
-/** When a run was submitted, and for how long it has run. */
-const runTimes = ({ submitted, started, ended }) => html`${moment(submitted).slice(0, -3)}${started && detail(
-  (ended ? "took " : "active for ") + duration(Math.max(0, (ended ? Date.parse(ended) : Date.now()) - Date.parse(started)) / 1000))}`;
+/** When a run was submitted, and for how long it has worked. */
+const runTimes = ({ submitted, worked_seconds }) => html`${moment(submitted).slice(0, -3)}${
+  worked_seconds != null && detail("worked for " + duration(worked_seconds))}`;
 
 /** Whether the token of the page may control a run. */
 const mayControl = ({ name, access }, run) => access === "command" || (access === "own" && run.owner === name);
@@ -99,15 +99,17 @@ const Nodes = ({ nodes, missing, runs, caller, drain }) => {
   const columns = [{ name: "node", plain: true }, { name: "status" }, { name: "threads", number: true },
     ...(gpus ? [{ name: "GPUs", number: true }] : []), { name: "run" }, { name: "neurons" },
     { name: "the others wait for it", number: true }, { name: "", plain: true }];
-  const missingRows = missing.map(node => [node.name,
-    html`<b class="verdict doubted">${node.status}</b>${detail(`no answer since ${moment(node.since)} UTC`)}`,
-    ...columns.slice(2).map(() => null)]);
+  const missingRow = (node, status, when) => [node.name, html`${status}${detail(`${when} ${moment(node.since)} UTC`)}`,
+    ...columns.slice(2).map(() => null)];
+  const silent = missing.filter(node => node.status !== "stopped")
+    .map(node => missingRow(node, html`<b class="verdict doubted">${node.status}</b>`, "no answer since"));
+  const stopped = missing.filter(node => node.status === "stopped").map(node => missingRow(node, node.status, "since"));
   const rows = nodes.map(node => [node.name + (node.supervises ? " (leads)" : ""), node.status, node.threads,
     ...(gpus ? [node.used_gpus ?? 0] : []), runs.find(run => run.id === node.run)?.directory ?? null,
     node.shards.join(", ").replaceAll("-", " to ") || null, percent(node.waited_for),
     caller.access === "command" && node.status === "up" && nodes.length > 1
       && html`<button class="action" onClick=${() => drain(node)}>drain</button>`]);
-  return html`<h2>Nodes</h2><${Table} columns=${columns} rows=${[...missingRows, ...rows]} />`;
+  return html`<h2>Nodes</h2><${Table} columns=${columns} rows=${[...silent, ...rows, ...stopped]} />`;
 };
 
 /** The last warnings and errors of all nodes, also of lost ones. They are read while they are shown. */
@@ -127,9 +129,12 @@ const Logs = () => {
     ${logs?.map(log => html`<h3>${log.node}</h3><pre class="log" tabindex="0"><span>${log.lines.join("\n")}</span></pre>`)}</details>`;
 };
 
-const login = secret => request("/api/v1/session", {
-  method: "POST", body: JSON.stringify(secret.startsWith("code=") ? { code: secret.slice(5) } : { token: secret }),
-}, { "Content-Type": "application/json" });
+/** The code of a link works once. Who opens it again stays in the session that the browser has. */
+const login = secret => {
+  const begin = body => request("/api/v1/session", { method: "POST", body: JSON.stringify(body) }, { "Content-Type": "application/json" });
+  return !secret.startsWith("code=") ? begin({ token: secret })
+    : begin({ code: secret.slice(5) }).catch(refusal => ask("/api/v1/caller").catch(() => Promise.reject(refusal)));
+};
 
 /** Asks for a token until the node accepts it. */
 const Entrance = ({ problem, enter }) => {
@@ -180,9 +185,38 @@ const completion = async operation => {
   }
 };
 
+/**
+ * The runs that write what the results of a run show: those in its directory, and above or below it, as with folds. It maps their ids to
+ * whether the directory is the same.
+ */
+const writers = (runs, id) => {
+  const within = (inner, outer) => (inner + "/").startsWith(outer + "/");
+  const own = runs.find(run => run.id === id)?.directory;
+  const near = runs.filter(run => own != null && (within(run.directory, own) || within(own, run.directory)));
+  return new Map([[id, true], ...near.map(run => [run.id, run.directory === own])]);
+};
+
+/** The results of the chosen run. They come into view whenever the number of `requests` for them grows. */
+const Chosen = ({ requests, children }) => {
+  const section = useRef();
+  useEffect(() => {
+    if (requests > 0) {
+      section.current.scrollIntoView();
+      section.current.focus({ preventScroll: true });
+    }
+  }, [requests]);
+  const back = () => {
+    scrollTo(0, 0);
+    document.querySelector("tr.chosen button")?.focus();
+  };
+  return html`<section id="chosen" tabindex="-1" ref=${section}>
+    <div class="bar"><button onClick=${back}>Back to the runs</button></div>${children}</section>`;
+};
+
 const Overview = ({ close }) => {
   const [{ runs, nodes, missing, problems, caller }, setLists] = useState({ runs: [], nodes: [], missing: [], problems: [], caller: {} });
   const [chosen, setChosen] = useState(linkedRun ?? sessionStorage.getItem("run"));
+  const [requests, setRequests] = useState(linkedRun ? 1 : 0);
   const [, setNumber] = useState(0);
   const [problem, setProblem] = useState("");
   const [whyNoResults, setWhyNoResults] = useState("");
@@ -190,10 +224,17 @@ const Overview = ({ close }) => {
   const [refusal, setRefusal] = useState("");
   const current = useRef({});
   const admitted = useRef(false);
+  const readings = useRef({ begun: 0, shown: 0 });
   const read = async () => {
+    const number = ++readings.current.begun;
     const { runs, last_event } = await ask("/api/v1/runs");
     const { nodes, missing, problems } = await ask("/api/v1/nodes");
-    setLists({ runs: runs.reverse(), nodes, missing, problems, caller: await ask("/api/v1/caller") });
+    const caller = await ask("/api/v1/caller");
+    // A slow answer must not replace a later one.
+    if (number > readings.current.shown) {
+      readings.current.shown = number;
+      setLists({ runs: runs.reverse(), nodes, missing, problems, caller });
+    }
     admitted.current = true;
     return last_event;
   };
@@ -209,17 +250,35 @@ const Overview = ({ close }) => {
       setWhyNoResults("");
       setNumber(number => number + 1);
     }, failure(setWhyNoResults));
-    current.current = { run: chosen, results };
+    current.current = { results, writers: writers(runs, chosen) };
     results.refresh();
     return () => {
       results.end();
       data = {};
     };
   }, [chosen]);
+  // The first events of a new run arrive before the list says where it writes.
+  useEffect(() => {
+    const writing = writers(runs, chosen);
+    if (chosen && [...writing.keys()].some(run => !current.current.writers.has(run))) {
+      current.current.writers = writing;
+      current.current.results.refresh();
+    }
+  }, [runs]);
   // A run that has ended sends no event after which its results would be read again.
   useEffect(() => whyNoResults ? repeat(() => current.current.results.refresh()) : undefined, [whyNoResults]);
+  const connections = useRef(0);
+  /** A new leading node does not repeat the events of the last one, which the page may have missed. */
+  const connected = () => {
+    setProblem("");
+    if (connections.current++ > 0) {
+      refresh();
+      current.current.results?.refresh();
+    }
+  };
   useEffect(() => follow("/api/v1/stream", read, event => {
-    if (event.run === current.current.run) {
+    // Loops in another directory belong to another learning curve.
+    if (event.kind === "loop" ? current.current.writers?.get(event.run) : current.current.writers?.has(event.run)) {
       current.current.results.receive(event);
     }
     if (event.kind === "loop") {
@@ -228,10 +287,11 @@ const Overview = ({ close }) => {
     } else {
       refresh();
     }
-  }, () => setProblem(""), failure(setProblem)), []);
+  }, connected, failure(setProblem)), []);
   // No event tells that a node has joined or left.
   useEffect(() => repeat(refresh), []);
   const choose = run => {
+    setRequests(requests + 1);
     if (run === chosen) {
       current.current.results?.refresh();
       return;
@@ -267,6 +327,7 @@ const Overview = ({ close }) => {
     <${Runs} runs=${runs} caller=${caller} chosen=${chosen} choose=${choose} command=${command} pending=${pending} />
     <${Nodes} nodes=${nodes} missing=${missing} runs=${runs} caller=${caller} drain=${drain} />
     ${caller.access === "command" && html`<${Logs} />`}
-    ${whyNoResults !== problem && html`<${Problem} text=${whyNoResults && "The results cannot be read: " + whyNoResults} />`}
-    ${chosen && html`<${Results} key=${chosen} problem=${problem || whyNoResults} />`}`;
+    ${chosen && html`<${Chosen} requests=${caller.access ? requests : 0}>
+      ${whyNoResults !== problem && html`<${Problem} text=${whyNoResults && "The results cannot be read: " + whyNoResults} />`}
+      <${Results} key=${chosen} problem=${problem || whyNoResults} /><//>`}`;
 };
