@@ -4,14 +4,13 @@
 #   benchmarks/cluster-sweep.sh [NETWORKS [LOOPS [PAIRS]]]        default: 8 400 3
 #
 # Trains networks of 1000 neurons that differ in their seeds on a new cluster of one node, then on one of two nodes, PAIRS times. Each node
-# has one core. Prints the seconds from the start of "sweep --submit", which initialises the networks, to the end of the last run.
-# With RECORDING=FILE, it cross-validates this converted recording with two seeds instead, as one job with tasks.
+# has one core. Prints the seconds from the start of "sweep --submit" to the end of its run.
+# With RECORDING=FILE, it cross-validates this converted recording with two seeds instead.
 # The nodes listen on loopback, on six ports from FIRST_PORT (default: 26520). Needs Linux.
 set -euo pipefail
 
 networks=${1:-8} loops=${2:-400} pairs=${3:-3} port=${FIRST_PORT:-26520}
 entrain=${ENTRAIN:-$(cd "$(dirname "$0")/.." && pwd)/entrain}
-[ -z "${RECORDING:-}" ] || networks=1 # the number of runs
 work=$(mktemp -d)
 processes=()
 trap 'stop_nodes; rm -rf "$work"' EXIT
@@ -39,11 +38,11 @@ are_up() {
 
 # Counts the runs below a root whose last state matches. It reads their files, because a client would take processor time from the nodes.
 ended() {
-  find "$1" -name 'fold*' -prune -o -name events.jsonl -exec tail -qn 1 {} + | grep '"kind":"ended"' | grep -c "\"state\":\"$2" || true
+  find "$1" \( -name 'fold*' -o -name sweep \) -prune -o -name events.jsonl -exec tail -qn 1 {} + | grep '"kind":"ended"' | grep -c "\"state\":\"$2" || true
 }
 
 have_ended() {
-  [ "$(ended "$1" '')" = "$networks" ]
+  [ "$(ended "$1" '')" = 1 ]
 }
 
 # Trains the sweep on a new cluster of so many nodes, and sets "seconds".
@@ -59,12 +58,12 @@ measure() {
     await are_up "$node"
   done
   begin=$SECONDS
-  local job=(sweep "$root/swept" --seeds "$networks" -n "$loops" --root "$root")
+  local job=(sweep "$root/swept" --seeds "$networks" -n "$loops")
   [ -z "${RECORDING:-}" ] || job=(cross-validate benchmark-study "$RECORDING" --seeds 2)
   "$entrain" "${job[@]}" --submit >"$work/sweep.out" 2>&1 || { cat "$work/sweep.out" >&2; exit 1; }
   await have_ended "$root"
   seconds=$((SECONDS - begin))
-  [ "$(ended "$root" completed)" = "$networks" ] || { "$entrain" list >&2; exit 1; }
+  [ "$(ended "$root" completed)" = 1 ] || { "$entrain" list >&2; exit 1; }
   stop_nodes
   rm -rf "$root"
 }

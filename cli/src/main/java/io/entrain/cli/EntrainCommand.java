@@ -22,7 +22,6 @@ import io.entrain.cli.command.PlotCommand;
 import io.entrain.cli.command.QuickstartCommand;
 import io.entrain.cli.command.ReportCommand;
 import io.entrain.cli.command.ShellCommand;
-import io.entrain.cli.command.SweepCommand;
 import io.entrain.cli.command.TrainCommand;
 import io.entrain.cli.command.VerifyCommand;
 import io.entrain.cli.option.BaseCommand;
@@ -173,8 +172,6 @@ final class EntrainCommand implements Runnable, BaseCommand.Root {
   private static CommandLine command(Class<?> type) {
     if (type == ReportRequest.class) {
       return new CommandLine(new ReportCommand());
-    } else if (type == SweepRequest.class) {
-      return new SweepCommand().line();
     }
     return Request.class.isAssignableFrom(type)
         ? new JobCommand(Request.create(type.asSubclass(Request.class))).line()

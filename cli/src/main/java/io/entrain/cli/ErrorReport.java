@@ -41,9 +41,16 @@ final class ErrorReport {
     if (e instanceof UnmatchedArgumentException unknown && e.getCommandLine().getCommandName().equals("test") && perturbs(unknown)) {
       err.println("entrain: test does not perturb; use 'entrain perturb', whose times count from the alignment event, and need a unit");
     }
+    if (e instanceof UnmatchedArgumentException unknown && e.getCommandLine().getCommandName().equals("sweep") && namesRoot(unknown)) {
+      err.println("entrain: leave out --root; with --submit, the whole sweep is one run, whose networks the nodes share");
+    }
     UnmatchedArgumentException.printSuggestions(e, err);
     err.println("Try '" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help'.");
     return ExitCode.BAD_INPUT;
+  }
+
+  private static boolean namesRoot(UnmatchedArgumentException e) {
+    return e.getUnmatched().stream().anyMatch(word -> word.matches("--root(=.*)?"));
   }
 
   private static boolean perturbs(UnmatchedArgumentException e) {

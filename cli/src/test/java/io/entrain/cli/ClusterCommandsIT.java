@@ -75,18 +75,17 @@ class ClusterCommandsIT {
   }
 
   @Test
-  void shouldTrainASweep() throws IOException {
+  void shouldTrainASweepInTheRootAsOneRun() throws IOException {
     Path root = shared.resolve("root");
     Path data = TinyNetwork.in(root.resolve("swept"), "");
-    CommandRun submitted = run("sweep", data, "--seeds", 2, "-n", 2, "--ntrials", 2, "--submit", "--root", root);
+    CommandRun refused = run("sweep", data, "--seeds", 2, "--submit", "--root", root);
+    assertThat(refused.code()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(refused.err()).contains("leave out --root");
+    CommandRun submitted = run("sweep", data, "--seeds", 2, "-n", 2, "--ntrials", 2, "--submit", "--wait");
     assertThat(submitted.code()).as(submitted.err()).isZero();
-    assertThat(submitted.out()).contains("seed=1 is initialised").doesNotContain("stopped");
-    for (String network : List.of("swept/sweep/seed=1", "swept/sweep/seed=2")) {
-      assertThat(run("watch", network).code()).isZero();
-    }
     CommandRun compared = CommandRun.of("sweep", data, "--seeds", 2, "-n", 2, "--ntrials", 2);
     assertThat(compared.code()).as(compared.err()).isZero();
-    assertThat(compared.out()).contains("seed=1 is complete", "seed=2 is complete");
+    assertThat(compared.out()).contains("an earlier sweep has completed them: 2");
   }
 
   @Test

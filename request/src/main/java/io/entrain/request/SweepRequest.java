@@ -64,10 +64,6 @@ public final class SweepRequest extends Submittable {
   @JsonIgnore
   public @Nullable InitSources sources;
 
-  /** Whether the networks are left untrained, for a cluster to train each as a run. */
-  @JsonIgnore
-  public boolean initialiseOnly;
-
   @Override
   public String figureFormat() {
     return format;

@@ -68,11 +68,6 @@ public final class SubmitOptions extends ClusterConnection {
     return submit;
   }
 
-  /** Whether the user wants to submit the job, whatever the other options are. */
-  public boolean given() {
-    return submit;
-  }
-
   /** Submits a job, and returns the exit code. {@code json}: whether the user wants JSON. */
   public int submit(BaseCommand command, Submittable request, boolean json) {
     for (RequestOption option : RequestOption.of(request.getClass())) {

@@ -5,7 +5,6 @@ import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.option.GpuOption;
 import io.entrain.cli.option.SharedOptions;
 import io.entrain.cli.output.JobOutputs;
-import io.entrain.cli.output.Screen;
 import io.entrain.cli.plot.Format;
 import io.entrain.request.AnalyseRequest;
 import io.entrain.request.CrossValidateRequest;
@@ -23,15 +22,15 @@ import picocli.CommandLine.Command;
 
 /** The command of any request: it runs the job here and shows its result, or submits it. The request has the other options. */
 @Command
-public class JobCommand extends BaseCommand {
+public final class JobCommand extends BaseCommand {
   /** The commands that have a brief result. */
   private static final Set<Class<?>> BRIEF =
       Set.of(FitRequest.class, CrossValidateRequest.class, EmbedRequest.class, TrainTaskRequest.class, PerturbRequest.class);
 
-  final Request request;
-  final SharedOptions.Threads threads = new SharedOptions.Threads();
-  final GpuOption gpu = new GpuOption();
-  final SubmitOptions submission = new SubmitOptions();
+  private final Request request;
+  private final SharedOptions.Threads threads = new SharedOptions.Threads();
+  private final GpuOption gpu = new GpuOption();
+  private final SubmitOptions submission = new SubmitOptions();
   private final SharedOptions.ScreenChoice output;
 
   public JobCommand(Request request) {
@@ -55,10 +54,6 @@ public class JobCommand extends BaseCommand {
       Optional.ofNullable(job.figureFormat()).ifPresent(Format::parse);
       return submission.submit(this, job, output.json());
     }
-    return JobOutputs.run(request, chosenScreen(), typed(), threads.given(), gpu.count());
-  }
-
-  final Screen chosenScreen() {
-    return output.screen(this);
+    return JobOutputs.run(request, output.screen(this), typed(), threads.given(), gpu.count());
   }
 }

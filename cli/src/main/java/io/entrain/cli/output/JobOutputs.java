@@ -110,7 +110,7 @@ public final class JobOutputs implements JobOutput.Provider {
           new JobConsole(screen, figures), context -> TrainTaskJob.run(task, context),
           (console, result) -> ShortOutputs.task(console, result, task.directory));
       case SweepRequest sweep -> new Shown<>(
-          new SweepOutput(screen, false, Format.parse(sweep.format)), context -> SweepJob.run(sweep, context),
+          new SweepOutput(screen, Format.parse(sweep.format)), context -> SweepJob.run(sweep, context),
           SweepOutput::print);
       case TestRequest test -> new Shown<>(
           new TestOutput(screen, figures), context -> TestJob.run(test, context),

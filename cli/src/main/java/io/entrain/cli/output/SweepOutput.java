@@ -21,20 +21,18 @@ public final class SweepOutput extends JobConsole {
   /** Number of names that are shown in a line. */
   private static final int MAX_NAMES = 4;
 
-  private final boolean initialiseOnly;
   private int ended;
 
   /** Names of the networks that an earlier sweep has completed. */
   private List<String> reused = List.of();
 
-  public SweepOutput(Screen screen, boolean initialiseOnly, Format format) {
+  public SweepOutput(Screen screen, Format format) {
     super(screen, format);
-    this.initialiseOnly = initialiseOnly;
     holdWarnings();
   }
 
   /** A sweep trains without actors, which would have to be started for each network. */
-  public JobContext sweepContext(@Nullable Integer threads, @Nullable Integer gpus) {
+  JobContext sweepContext(@Nullable Integer threads, @Nullable Integer gpus) {
     return new JobContext(threads, gpus, JobContext.Trainer.LOCAL, this);
   }
 
@@ -64,10 +62,8 @@ public final class SweepOutput extends JobConsole {
     }
     SweepJob.Started started = (SweepJob.Started) event;
     endStep();
-    if (!initialiseOnly) {
-      handleSignals(true);
-      printStart(started);
-    }
+    handleSignals(true);
+    printStart(started);
   }
 
   private void printStart(SweepJob.Started started) {
@@ -108,10 +104,7 @@ public final class SweepOutput extends JobConsole {
   private void printEnd(NetworkResult result, int networks) {
     ended++;
     String name = result.name();
-    if (initialiseOnly) {
-      String what = result.state() == State.FAILED ? "could not be initialised" : "is initialised";
-      screen.line("%s %s (%d of %d)".formatted(name, what, ended, networks));
-    } else if (!reused.contains(result.combination().name())) {
+    if (!reused.contains(result.combination().name())) {
       String what = result.state() == State.COMPLETE ? "" : ": " + result.reason();
       String verb = result.state() == State.FAILED ? "has" : "is";
       screen.line("%s %s %s (%d of %d)%s".formatted(name, verb, state(result), ended, networks, what));

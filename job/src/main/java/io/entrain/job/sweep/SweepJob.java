@@ -119,17 +119,14 @@ public final class SweepJob implements SweepListener {
     Path folder = network.path().resolve(SweepFolder.NAME);
     reporter.outputs().require(folder, ResultFiles.SWEEP);
     return FitDirectory
-        .lockedForTasks(folder, reporter, _ -> run(request, plan(request, network, combinations, threads), combinations, threads));
+        .lockedForTasks(folder, reporter, _ -> run(plan(request, network, combinations, threads), combinations, threads));
   }
 
-  private Result run(SweepRequest request, Sweep sweep, List<Combination> combinations, int threads) {
+  private Result run(Sweep sweep, List<Combination> combinations, int threads) {
     SweepFolder folder = sweep.folder();
     OtherNodes others = reporter.context().otherNodes();
     if (!others.haveBegunJob()) {
       reporter.report(new Started(folder.path(), networks, sweep.complete()));
-    }
-    if (request.initialiseOnly) {
-      return new Result(folder.path(), sweep.initialise(), List.of(), reporter.warnings());
     }
     trainedLoops.set(sweep.loopsDone());
     reporter.advanced(Reporter.TRAINING, trainedLoops.get(), totalLoops);

@@ -96,17 +96,19 @@ public final class Sweep {
     return networks.stream().mapToInt(SweptNetwork::trained).sum();
   }
 
-  /** Initialises the networks, so that others can train them. Returns the networks that could not be initialised. */
-  public List<NetworkResult> initialise() {
-    return run(network -> {
-      network.initialise(options.steps());
-      return NetworkResult.incomplete(network.combination(), network.directory(), State.STOPPED, "not trained yet", 0);
-    });
-  }
-
   /** Runs the sweep and returns the result of each network. If one fails, the others continue. */
   public List<NetworkResult> run() {
-    return run(this::trained);
+    folder.create();
+    return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> {
+      NetworkResult result;
+      try {
+        result = result(network);
+      } catch (OutOfMemoryError _) {
+        result = failed(network, options.steps().outOfMemory((long) estimate(network) << 20));
+      }
+      listener.ended(result);
+      return result;
+    }));
   }
 
   /** Whether the network with this index is trained and tested. */
@@ -130,40 +132,21 @@ public final class Sweep {
    */
   public void runOne(int network) {
     folder.create();
-    result(networks.get(network), this::trained);
+    result(networks.get(network));
   }
 
   public SweepFolder folder() {
     return folder;
   }
 
-  @FunctionalInterface
-  private interface Work {
-    NetworkResult on(SweptNetwork network);
-  }
-
-  private List<NetworkResult> run(Work work) {
-    folder.create();
-    return Parallel.withThreads(options.threads(), () -> Parallel.map(networks, network -> {
-      NetworkResult result;
-      try {
-        result = result(network, work);
-      } catch (OutOfMemoryError _) {
-        result = failed(network, options.steps().outOfMemory((long) estimate(network) << 20));
-      }
-      listener.ended(result);
-      return result;
-    }));
-  }
-
-  /** Does the work when there is enough memory. A network that runs out of memory is tried once more, without any other. */
-  private NetworkResult result(SweptNetwork network, Work work) {
+  /** Trains and tests a network when there is enough memory. One that runs out of memory is tried once more, without any other. */
+  private NetworkResult result(SweptNetwork network) {
     NetworkResult result;
     try {
       try {
-        result = withMemory(Math.min(estimate(network), allMemory), network, work);
+        result = withMemory(Math.min(estimate(network), allMemory), network);
       } catch (OutOfMemoryError _) {
-        result = withMemory(allMemory, network, work);
+        result = withMemory(allMemory, network);
       }
     } catch (OutOfMemoryError e) {
       throw e; // another node may have enough
@@ -182,10 +165,10 @@ public final class Sweep {
     return NetworkResult.incomplete(network.combination(), network.directory(), State.FAILED, reason, 0);
   }
 
-  private NetworkResult withMemory(int mebibytes, SweptNetwork network, Work work) {
+  private NetworkResult withMemory(int mebibytes, SweptNetwork network) {
     memory.acquireUninterruptibly(mebibytes);
     try {
-      return work.on(network);
+      return trained(network);
     } finally {
       memory.release(mebibytes);
     }

@@ -87,24 +87,22 @@ class FitDesignIT {
         .hasMessageContainingAll("regression=false", "was fitted with " + ABLATION);
   }
 
-  private static SweepJob.Result initialise(String... values) {
+  private static SweepJob.Result sweep(String... values) {
     SweepRequest sweep = populateCommand(new SweepRequest(), network.toString(), "-n=1", "--ntrials=2");
     sweep.set = List.of(values);
-    sweep.initialiseOnly = true;
     return SweepJob.run(sweep, CONTEXT);
   }
 
   @Test
   void shouldSweepWithTheDesignOfTheFit() {
-    SweepJob.Result result =
-        initialise("seed = 7");
+    SweepJob.Result result = sweep("seed = 7");
     assertSameNetwork(network.resolve("sweep/seed=7"));
     assertThat(result.warnings()).noneMatch(warning -> warning.message().contains("earlier release"));
   }
 
   @Test
   void shouldSweepAStimulusThatBeginsAfterTheShortLeadIn() {
-    SweepJob.Result result = initialise("seed = 7", "stim_on = 900 ms");
+    SweepJob.Result result = sweep("seed = 7", "stim_on = 900 ms");
     assertThat(StoredNetwork.in(result.networks().getFirst().directory()).config().time().stimOffMs()).isEqualTo(1000);
     assertThat(result.warnings()).anyMatch(warning -> warning.message().contains("needs a longer lead-in"));
   }
