@@ -1,7 +1,5 @@
 """Runs on a cluster, over the control API."""
 
-import hashlib
-import http.client
 import json
 import os
 import ssl
@@ -13,7 +11,7 @@ from typing import Any, Iterable, Iterator, List, Mapping, Optional, Sequence, U
 
 import numpy as np
 
-from . import arguments, command, data, http_download, http_upload, jobs, new_trials, scan_request, transfer
+from . import arguments, command, data, jobs, new_trials, scan_request, transfer
 from .arguments import Drive
 from .command import EntrainError
 from .document import document_of
@@ -124,14 +122,12 @@ class Cluster:
         send_as: Optional[str],
         key: Optional[str],
     ) -> "Run":
-        """Only a submission that may have something to send uses the ``entrain`` command, if there is one."""
+        """Only a submission that may have something to send needs the ``entrain`` command."""
         job = settings.get("job", {})
         paths = [str(directory), *(job[field] for field in jobs.file_fields(job)), *job.get("rates", ())]
         if send_as is not None or job.get("sources") or any(os.path.exists(path) for path in paths):
-            if transfer.has_engine():
-                given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
-                return Run(self, self._transfer("submit", directory, *command.options(given, joined=True))["id"])
-            directory, settings = http_upload.provide_all(self, str(directory), send_as, settings)
+            given = {"settings": json.dumps(settings, default=_number), "priority": priority, "nodes": nodes, "as": send_as, "key": key}
+            return Run(self, self._transfer("submit", directory, *command.options(given, joined=True))["id"])
         body = {"directory": str(directory), "settings": settings, "priority": priority, "nodes": nodes}
         return Run(self, self.request("POST", "runs", body, key)["id"])
 
@@ -152,11 +148,10 @@ class Cluster:
         key: Optional[str] = None,
         **options: "Unpack[InitOptions]",
     ) -> "Run":
-        """Lets the cluster do what :meth:`Experiment.init` does, and returns the run. Files and arrays are sent by the ``entrain`` command.
+        """Lets the cluster do what :meth:`Experiment.init` does, and returns the run.
 
         ``priority``, ``nodes``, ``send_as`` and ``key`` are those of :meth:`submit`.
         """
-        command.ready()
         given = dict(options, rates=rates, targets=targets)
         with folder_for_arguments() as folder, saved_sources(Path(folder), given, Path(directory)) as passed:
             job = jobs.of("init", {name: passed.pop(name, None) for name in ("set", "inputs", "bin")})
@@ -360,13 +355,7 @@ class Cluster:
         if method == "POST":
             headers["Idempotency-Key"] = key or str(uuid.uuid4())
         content = None if body is None else json.dumps(body, default=_number).encode()
-        return self._connection.send(method, path, headers, content, _record)
-
-    def _post_part(self, path: str, part: bytes) -> None:
-        self._connection.send("POST", path, {"Content-Type": "application/octet-stream"}, part, _record)
-
-    def _get_part(self, path: str) -> bytes:
-        return self._connection.send("GET", path, {}, None, _checked)
+        return self._connection.send(method, path, headers, content)
 
 
 def _number(value: object) -> object:
@@ -374,17 +363,6 @@ def _number(value: object) -> object:
     if isinstance(value, np.generic):
         return value.item()
     raise TypeError(f"{value!r}: cannot be sent to a cluster as a setting; submit_init takes the arrays of a new network")
-
-
-def _record(response: http.client.HTTPResponse) -> Record:
-    return json.load(response, object_hook=Record)
-
-
-def _checked(response: http.client.HTTPResponse) -> bytes:
-    part = response.read()
-    if hashlib.sha256(part).hexdigest() != response.headers["Entrain-Sha256"]:
-        raise ValueError("a part of a file has arrived with a wrong checksum")
-    return part
 
 
 class Run:
@@ -459,8 +437,6 @@ class Run:
         the run, in the working directory). ``replace``: replace local files that have changed on both sides, and displace a local
         training. Checkpoints are never deleted: they move to a folder ``earlier-N``.
         """
-        if not transfer.has_engine():
-            return http_download.fetch(self._cluster, self._path, None if to is None else Path(to), replace)
         fetched = self._cluster._transfer("fetch", self.name, *command.options({"to": to, "replace": replace}, joined=True))
         return Path(os.path.abspath(fetched.directory))
 

@@ -9,13 +9,12 @@ import urllib.error
 import urllib.parse
 import urllib.request
 from email.message import Message
-from typing import Callable, Iterable, Mapping, Optional, Set, TypeVar
+from typing import Callable, Iterable, Mapping, Optional, Set
 
 from .command import EntrainError
-from .transfer import RefusedError
+from .record import Record
 
 _TIMEOUT_S = 30
-_T = TypeVar("_T")
 
 
 class NoNodeAnswersError(EntrainError):
@@ -44,10 +43,8 @@ class Connection:
         self._same_release: Set[str] = set()
         self._answered = False
 
-    def send(
-        self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes], read: Callable[[http.client.HTTPResponse], _T]
-    ) -> _T:
-        """Returns what ``read`` makes of the response. ``path`` is relative to /api/v1."""
+    def send(self, method: str, path: str, headers: Mapping[str, str], data: Optional[bytes]) -> Record:
+        """Returns the JSON of the response. ``path`` is relative to /api/v1."""
         headers = {"Authorization": f"Bearer {self.token}", **headers}
         problems = []
         other_releases = 0
@@ -57,10 +54,10 @@ class Connection:
                 if method != "GET" and address not in self._same_release:  # a node of another release must not change anything
                     self._open(address, urllib.request.Request(f"{address}/health/live")).close()
                 with self._open(address, urllib.request.Request(f"{address}/api/v1/{path}", data, headers, method=method)) as response:
-                    answer = read(response)
+                    answer: Record = json.load(response, object_hook=Record)
             except urllib.error.HTTPError as e:
                 if e.code < 500:
-                    raise (RefusedError if e.code in (404, 409) else EntrainError)(_detail(e)) from None
+                    raise EntrainError(_detail(e)) from None
                 problems.append(f"{address}: {_detail(e)}")
             except (OSError, ValueError, http.client.HTTPException) as e:
                 if isinstance(e, socket.timeout) and attempts.count(address) == 1:

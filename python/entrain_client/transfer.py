@@ -10,10 +10,6 @@ from .command import EntrainError
 from .record import Record
 
 
-class RefusedError(EntrainError):
-    """The target of a request does not exist, or its state does not allow the request."""
-
-
 class Access(NamedTuple):
     """How a command reaches the cluster. ``token`` is the secret itself."""
 
@@ -23,17 +19,12 @@ class Access(NamedTuple):
     insecure: bool
 
 
-def has_engine() -> bool:
-    """Whether this machine can run the commands. If not, ``http_upload`` and ``http_download`` do a simpler transfer."""
-    try:
-        command.ready()
-    except EntrainError:
-        return False
-    return True
-
-
 def run(access: Access, *words: object) -> Record:
     """Runs a command that transfers files, and returns its result."""
+    try:
+        command.find()
+    except EntrainError as error:
+        raise EntrainError(f"files are sent and fetched by the engine, which pip installs with this package: {error}") from None
     with tempfile.TemporaryDirectory() as folder:
         token = Path(folder) / "token"
         with open(os.open(token, os.O_WRONLY | os.O_CREAT, 0o600), "w", encoding="ascii") as file:

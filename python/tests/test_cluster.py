@@ -1,14 +1,11 @@
 """Tests of sending and fetching. They need the entrain command, and a node in $ENTRAIN_ADDRESS and $ENTRAIN_TOKEN."""
 
-import contextlib
 import os
 import tempfile
 import unittest
 from pathlib import Path
-from unittest import mock
 
 import entrain_client as entrain
-from entrain_client import http_download, http_files
 from run_guides import code
 
 PARAMETERS = "seed = 11, Ncells = 64, K = 8, L = 4, train_duration = 100 ms, stim_on = 30 ms, stim_off = 40 ms, u0_skip_time = 50 ms\n"
@@ -106,63 +103,6 @@ class TransferTest(unittest.TestCase):
         (sent / "link").symlink_to(sent / "entrain.conf")
         with self.assertRaisesRegex(entrain.EntrainError, "no links: link"):
             self.cluster.submit(sent, 1, init_tasks=1)
-
-
-class WithoutEngineTest(unittest.TestCase):
-    """On a machine without Java, Python sends and fetches by itself."""
-
-    def setUp(self) -> None:
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.folder = Path(folder.name).resolve()
-        environment = mock.patch.dict(os.environ, ENTRAIN_HOME=folder.name)
-        environment.start()
-        self.addCleanup(environment.stop)
-        self.cluster = entrain.connect()
-
-    def test_sends_and_fetches_without_losing_a_checkpoint(self) -> None:
-        sent = self.folder / "py-direct"
-        sent.mkdir()
-        (sent / "entrain.conf").write_text(PARAMETERS)
-        (sent / "large.bin").write_bytes(os.urandom(5 << 20))
-        run = self.cluster.submit(sent, 1, init_tasks=1)
-        run.wait()
-        self.assertEqual((run.fetch(self.folder / "copy") / "large.bin").read_bytes(), (sent / "large.bin").read_bytes())
-        first = {file.name for file in run.fetch(sent).glob("*ckpt*")}
-        with self.assertWarnsRegex(entrain.EntrainWarning, "nothing is sent"):
-            self.cluster.submit(sent, until=6, checkpoint_loops=1).wait()
-        with self.assertRaisesRegex(entrain.EntrainError, "replace=True"):
-            run.fetch(sent)
-        (sent / "ckpt9.json").write_text("mine")
-        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
-            self.assertEqual(entrain.open(run.fetch(sent, replace=True)).learning_curve().loop[-1], 6)
-        self.assertEqual({file.name for file in (sent / "earlier-1").iterdir()}, first | {"ckpt9.json"})
-
-    def test_leaves_no_file_beside_a_replaced_result(self) -> None:
-        staging, target = self.folder / "staging", self.folder / "target"
-        fetched = ["test.h5", "fit.json", "perturbations/p.h5"]
-        left = ["intracellular.h5", "test-psth-task1.csv", "perturbations/p/spikes.h5", "perturbations/p/comparison.csv"]
-        left += ["perturbations/dose-scan.txt", "readout.h5", "outputs.h5"]
-        kept = ["spikes.h5", "test-notes.csv", "perturbations/p-2.csv", "perturbations/p/notes.txt"]
-        for folder, names, text in ((staging, fetched, "new"), (target, fetched + left + kept, "p")):
-            for name in names:
-                (folder / name).parent.mkdir(parents=True, exist_ok=True)
-                (folder / name).write_text(text)
-        with self.assertWarnsRegex(entrain.EntrainWarning, "earlier-1"):
-            http_download._publish(fetched, staging, target, True)
-        self.assertCountEqual(http_files.list_files(target)[0], fetched + kept + [f"earlier-1/{name}" for name in left])
-
-    def test_tells_studies_of_the_same_name_apart(self) -> None:
-        recording = self.folder / "session.h5"
-        recording.write_text("The job is cancelled, so any file will do.")
-        run = self.cluster.submit_cross_validation(self.folder / "control/py-study", recording)
-        with contextlib.suppress(entrain.EntrainError):  # it may have failed already
-            run.cancel()
-        with self.assertRaisesRegex(entrain.EntrainError, "from another folder.*send_as"):
-            self.cluster.submit_fit(self.folder / "full/py-study", recording)
-        (self.folder / "cross-validation-plan.json").write_text("{}")
-        with self.assertRaisesRegex(entrain.EntrainError, "another network than the run"):
-            run.fetch(self.folder, replace=True)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,5 @@
 """Tests of the connection to a cluster. They need no node, but start servers of their own on this machine."""
 
-import hashlib
 import http.server
 import os
 import socket
@@ -89,27 +88,14 @@ class ConnectionTest(unittest.TestCase):
             entrain.connect(node, token)
         self.assertEqual(requests, [("GET", "Bearer secret")])
 
-    @mock.patch("entrain_client.transfer.has_engine", return_value=False)
-    def test_refuses_to_submit_another_network_that_was_put_into_the_root(self, _: mock.Mock) -> None:
+    def test_needs_the_engine_only_to_send_and_fetch_files(self) -> None:
         cluster = entrain.connect(self.server()[0], "secret")
-        there = entrain.Record(exists=True, sent=False, network={"entrain.conf": "another checksum"})
-        with tempfile.TemporaryDirectory() as folder, mock.patch.object(cluster, "request", return_value=there) as requested:
-            Path(folder, "entrain.conf").write_text("seed = 1")
-            self.assertRaisesRegex(entrain.EntrainError, "another network.*send_as", cluster.submit, folder, 1)
-        self.assertEqual({call.args[0] for call in requested.call_args_list}, {"GET"})
-
-    @mock.patch("entrain_client.transfer.has_engine", return_value=False)
-    def test_refuses_to_submit_without_the_engine_if_the_copy_of_the_cluster_is_behind(self, _: mock.Mock) -> None:
-        cluster = entrain.connect(self.server()[0], "secret")
-        there = entrain.Record(id="run", exists=True, sent=False, network={"entrain.conf": hashlib.sha256(b"").hexdigest()}, digest="")
-        with tempfile.TemporaryDirectory() as folder, mock.patch.object(cluster, "request", return_value=there):
-            Path(folder, "entrain.conf").touch()
-            Path(folder, "ckpt3.json").write_text('{"loop": 3, "weights_digest": "a1", "rank": 0, "sequence": 1, "revision": 0}')
-            self.assertRaisesRegex(entrain.EntrainError, "lacks your checkpoint of loop 3.*send_as", cluster.submit, folder, 1)
-            there["digest"] = "a1"
-            cluster.submit(folder, 1)
-            Path(folder, "neurons.csv").write_text("area\nA\n")
-            self.assertRaisesRegex(entrain.EntrainError, "lacks your neurons.csv", cluster.submit, folder, 1)
+        with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, ENTRAIN_HOME=folder):
+            with mock.patch.object(cluster, "request", return_value=entrain.Record(id="run")) as requested:
+                run = cluster.submit("only-in-the-root", 1)
+                self.assertRaisesRegex(entrain.EntrainError, "by the engine, which pip installs", cluster.submit, folder, 1)
+                self.assertRaisesRegex(entrain.EntrainError, "by the engine, which pip installs", run.fetch)
+        self.assertEqual([call.args[:2] for call in requested.call_args_list], [("POST", "runs")])
 
     def test_follows_no_redirect(self) -> None:
         other, requests = self.server()

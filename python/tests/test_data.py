@@ -25,7 +25,7 @@ from data_forms import ARGUMENTS, IDS, N, ROWS, STARTS, STEP_S, TRIALS, Converti
 from libraries import xarray
 
 import entrain_client as entrain
-from entrain_client import alignment, command, transfer
+from entrain_client import alignment, command
 
 SEED = 1
 PARAMETERS = dict(Ncells=N, LX=0, learn_every=1000 * STEP_S, stim_on=0, stim_off=1000 * STEP_S * ROWS)
@@ -224,7 +224,7 @@ class FormsTest(unittest.TestCase):
         os.chdir(folder)
         for owner, name, replacement in (
             (command, "lines", engine), (command, "holding", lambda *_: contextlib.nullcontext()), (command, "ready", str),
-            (transfer, "has_engine", bool), (entrain.Cluster, "_submit", submit),
+            (entrain.Cluster, "_submit", submit),
         ):
             stack.enter_context(mock.patch.object(owner, name, replacement))
         warnings.simplefilter("ignore", entrain.EntrainWarning)

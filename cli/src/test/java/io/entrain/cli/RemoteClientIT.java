@@ -311,8 +311,8 @@ class RemoteClientIT {
   }
 
   @Test
-  void shouldSendAndFetchFromPythonWithoutTheEngine() throws IOException, InterruptedException {
-    runPython("test_cluster.WithoutEngineTest", "test_connection", "test_options.CoverageTest");
+  void shouldConnectFromPythonWithoutTheEngine() throws IOException, InterruptedException {
+    runPython("test_connection", "test_options.CoverageTest");
   }
 
   private void runPython(String... tests) throws IOException, InterruptedException {
