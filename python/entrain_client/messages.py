@@ -33,7 +33,7 @@ def folder_for_arguments() -> "tempfile.TemporaryDirectory[str]":
 
 
 def for_python(message: str, command: str) -> str:
-    """A message of a command such as ``fit``, with ``inputs='cues'`` in place of ``--inputs cues``."""
+    """A message of a command such as ``fit``, with ``inputs='pulses'`` in place of ``--inputs pulses``."""
     message = _READING.sub(lambda found: f"    {command}(..., {_keywords(found.group(1))})", message)
     message = _NUMBERED.sub(r"(\1 the neurons \2, counted from 1", message)
     return _FLAG.sub(lambda found: found.group(1) or _argument(command, *found.groups("")[1:]), _SAVED.sub(r"\1", message))

@@ -543,7 +543,7 @@ def fit(
     ``seed``: the seed of all random numbers; by default, one is drawn. ``threads``: how many compute; by
     default, one for each processor. ``fold``: the fold that is held out, from 1; 0 learns all trials. ``nloops``: the largest number of
     training loops. ``excitatory``: a filter expression such as ``"type == 'exc'"``. ``inputs``: how input neurons signal time and
-    condition, ``"tiled"``, ``"pulses"``, ``"cues"`` or ``"none"``; with pulses, the network has to generate the activity. ``hidden``: the
+    condition, ``"tiled"``, ``"pulses"`` or ``"none"``; with pulses, the network has to generate the activity. ``hidden``: the
     number of hidden neurons of such a network. ``events``: the events that they follow. ``predict``: stimulations that are left out
     of training. ``no_couplings``: fit the PSTHs only. ``variability``: whether currents that vary between trials give the network the Fano
     factors and noise correlations of the recording. ``set``: parameters, such as ``{"penlambda": 0.1}``. ``readout``: a column of the

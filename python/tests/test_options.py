@@ -85,7 +85,7 @@ CASES = {
         Case("plain", dict(
             rates="tables.h5", dataset="rates", time_axis="first", rows="2:11", neuron_map="tables.h5:/columns", sigma="0.3",
             keep_external_input=True, hold_out_neurons="25%", feedforward_rates="tables.h5:/inputs", set="LX = 4")),
-        Case(None, dict(rates="tables.h5", dataset="rates", time_axis="first", bin="20ms", inputs="cues", set="seed = 1"), dict(bin=0.02)),
+        Case(None, dict(rates="tables.h5", dataset="rates", time_axis="first", bin="20ms", inputs="none", set="seed = 1"), dict(bin=0.02)),
         Case(None, dict(rates="plain.h5", fold=1, embed=True, set="seed = 1, Ncells = 200, pree = 0.2, learn_every = 20 ms, "
                         "train_duration = 400 ms, dt = 0.5 ms, refrac = 0.5 ms")),
     ],

@@ -129,7 +129,7 @@ class UnitsTest(unittest.TestCase):
         for message, expected in {
             "the change (silence 9,1:3).": "the change (silence the neurons 9,1:3, counted from 1).",
             "choose --window 0s:1.5s.": "choose window='0s:1.5s'.",
-            "fit with --inputs cues, or --drop-silence; --by must not": "fit with inputs='cues', or drop_silence=True; by must not",
+            "fit with --inputs pulses, or --drop-silence; --by must not": "fit with inputs='pulses', or drop_silence=True; by must not",
             "--fold 3: run entrain test a--b --spikes all; or --folds": "fold=3: run entrain test a--b --spikes all; or folds",
             "give --wiring-columns weight=J to read it": "give wiring_columns='weight=J' to read it",
         }.items():

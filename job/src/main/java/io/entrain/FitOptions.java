@@ -36,7 +36,7 @@ public final class FitOptions {
     return this;
   }
 
-  /** What tells the network the time and the condition: {@code tiled} (the default), {@code pulses}, {@code cues} or {@code none}. */
+  /** What tells the network the time and the condition: {@code tiled} (the default), {@code pulses} or {@code none}. */
   public FitOptions inputs(String kind) {
     spec.inputs = Inputs.parse(kind);
     return this;

@@ -124,7 +124,7 @@ class ProvenanceIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--inputs=cues | --inputs cues: the network in %s has the parameters for this value: tiled",
+        "--inputs=none | --inputs none: the network in %s has the parameters for this value: tiled",
         "--events=cue | --events cue: the network in %s was fitted with this value: all that the neurons respond to",
         "--predict=B | --predict B: the network in %s was fitted with this value: none",
         "--excitatory=id < 5 | --excitatory id < 5: the network in %s was fitted with this value: id < 7",

@@ -344,7 +344,7 @@ class RepeatedCommandsIT {
     assertThat(CrossValidationJob.run(CrossValidateRequest.of(study, recording, SPEC, 2), stopped).complete()).isFalse();
     assertThat(CommandRun.succeed("results", study)).containsPattern("cross-validation.csv.* current");
     assertThat(study.resolve("cross-validation.json")).exists();
-    assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "--inputs=cues"))).contains("this value: tiled");
+    assertThat(assertRefused(study, () -> run(Kind.STUDY, study, recording, "--inputs=none"))).contains("this value: tiled");
   }
 
   @Test

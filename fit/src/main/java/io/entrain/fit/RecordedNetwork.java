@@ -15,7 +15,7 @@ public final class RecordedNetwork {
   public enum Inputs {
     /** Neurons that fire one after the other, from each event until the next one. */
     TILED,
-    /** Neurons that begin to fire at each event, and whose rates decay with up to 300 ms. */
+    /** Neurons that begin to fire at each event, and whose rates decay. Stored networks may have them, but no new one gets them. */
     CUES,
     /** Nothing. */
     NONE,
@@ -25,7 +25,7 @@ public final class RecordedNetwork {
     /** The kind of inputs with this name. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Inputs parse(String name) {
-      return ValueText.choice("inputs", name, values());
+      return name.equalsIgnoreCase(CUES.name()) ? CUES : ValueText.choice("inputs", name, new Inputs[] {TILED, PULSES, NONE});
     }
 
     /** Inverse of {@link #parse}. */

@@ -11,8 +11,7 @@
  * <li><b>Couplings.</b> {@link io.entrain.fit.network.RecordedCouplings} lets {@link io.entrain.fit.coupling.CouplingEstimator} estimate
  * them in each session, by lasso regression of the residuals of single trials.
  * <li><b>Parameters.</b> {@link io.entrain.fit.network.RecurrentParameters} chooses the neurons and synapses,
- * {@link io.entrain.fit.network.EventInputs} the input neurons, and {@link io.entrain.fit.FitTiming} the times. With cues, pilot runs
- * choose a {@link io.entrain.fit.calibration.CandidateNetwork}.
+ * {@link io.entrain.fit.network.EventInputs} the input neurons, and {@link io.entrain.fit.FitTiming} the times.
  * <li><b>Recurrent weights.</b> {@link io.entrain.fit.coupling.CouplingWeights} converts the couplings to weights and limits their loop
  * gain. {@link io.entrain.fit.network.CouplingStart} adds the penalty that keeps them.
  * <li><b>Targets.</b> {@link io.entrain.training.experiment.TargetPlan} converts the rates to currents, by transfer functions. The result

@@ -23,7 +23,7 @@ class FitTimingTest {
       TILED  | 11 | sig = 0.65              | 0.5 | true
       TILED  | 10 | synaptic_delay = 1 ms   | 1   | false
       TILED  | 10 | stimulus.args.sig = 0.1 | 5   | true
-      CUES   | 10 | sig = 0.65              | 0.5 | true
+      NONE   | 10 | sig = 0.65              | 0.5 | true
       PULSES | 10 | sig = 0.65              | 0.5 | false
       """)
   void shouldGiveOnlyLargeTiledNetworksALongerDelay(Inputs inputs, int large, String settings, double delayMs, boolean storesStimulus) {

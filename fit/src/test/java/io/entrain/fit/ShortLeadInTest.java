@@ -26,7 +26,7 @@ class ShortLeadInTest {
       TILED | 20 | tau_plas = 40 ms, stim_off = 0.2 s | 200
       TILED | 20 | tau_plas = 40 ms, stim_on = 700 ms  | 1000
       TILED | 20 | tau_plas = 40 ms, K = 2             | 1000
-      CUES  | 20 | tau_plas = 40 ms                    | 1000
+      NONE  | 20 | tau_plas = 40 ms                    | 1000
       """)
   void shouldSimulateOnlyTheTimeToSettle(Inputs inputs, double rowMs, String settings, double expectedMs) {
     float[] table = new float[50 * 10];

@@ -246,13 +246,6 @@ public final class CalibrationStage {
     new CheckpointStore(directory, config.digest()).deleteOrphanedFiles();
   }
 
-  /** Trains the draft for a short time, and returns the fraction of the variance of the responses that it then misses. */
-  public double unexplained(FitDesign design) {
-    Experiment draft = Experiment.read(storedDraft.directory());
-    Calibration calibration = calibration(draft, design, Optional.empty());
-    return errors(calibration.firstRound(), calibration, draft.config()).unexplained();
-  }
-
   private Calibration calibration(Experiment draft, FitDesign design, Optional<RecordedVariability> variability) {
     double afterMs = Objects.requireNonNull(storedDraft.provenance().pilotRun()).afterMs();
     TransferFunction[] cells = TransferFunctions.stored(storedDraft.directory().files());
@@ -317,7 +310,7 @@ public final class CalibrationStage {
   }
 
   /** Shows only the progress of a pilot run. Its warnings would be about a network that users do not get. */
-  public record PilotListener(Reporter reporter) implements JobListener {
+  record PilotListener(Reporter reporter) implements JobListener {
     /** The exception is the loss of GPUs that the user insists on. */
     @Override
     public void processorsUsed(String reason) {

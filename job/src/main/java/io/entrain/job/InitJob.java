@@ -142,6 +142,9 @@ public final class InitJob {
     BaseParameters own = BaseParameters.forInitialisation(directory, request.settings());
     boolean setsTimes = own.sets("learn_every") || own.sets("train_duration");
     boolean hasNetwork = hasFile && own.sets("Ncells") && (setsTimes || !request.sources.embed);
+    if (!hasNetwork) {
+      method.requireForNewNetworks();
+    }
     if (method.hasHiddenPopulation()) {
       requireHiddenPossible(hasNetwork);
     }
@@ -270,7 +273,7 @@ public final class InitJob {
       EstimatedRates estimated = estimatedRates(estimates.get());
       return couplings.map(recorded -> {
         NetworkRequest network = new NetworkRequest(estimated, Optional.empty(), recorded.excitatoryCount(), null, WITHOUT_REGRESSION);
-        return method.candidates(network, new CouplingSearch(recorded, request.settings(), request.directory)).getFirst();
+        return method.chooseParameters(network, new CouplingSearch(recorded, request.settings(), request.directory));
       }).orElseGet(() -> parametersWithoutCouplings(estimated));
     }
     return parametersWithoutCouplings(givenRates(1000 * Objects.requireNonNull(request.binS)));

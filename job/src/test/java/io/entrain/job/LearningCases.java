@@ -76,8 +76,6 @@ final class LearningCases {
   static final List<Fit> FITS = List.of(
       new Fit(new FitSpec().withFold(2).withSeed(2L).withLoops(40), 0.8),
       new Fit(new FitSpec().withInputs(Inputs.PULSES), 0.8),
-      new Fit(new FitSpec().withInputs(Inputs.CUES), 0.6),
-      new Fit(populateCommand(new FitSpec(), "--no-couplings").withInputs(Inputs.CUES), 0.6),
       new Fit(populateCommand(new FitSpec(), "--events=tone,go", "--excitatory=type == \"exc\""), 0.8),
       new Fit(
           populateCommand(new FitSpec(), "--no-couplings").withInputs(Inputs.TILED).withSettings(List.of("plastic_wiring.sign = dale")),
@@ -93,6 +91,7 @@ final class LearningCases {
       Map.entry("maxrate", "it has no effect"),
       Map.entry("example_neurons", "it only chooses the neurons of figures"),
       Map.entry("predict", "it needs trials with a stimulation, and leaves the other ones as they are"),
+      Map.entry("inputs cues", "no new network gets them"),
       Map.entry("inputs none", "nothing tells the network the time, and training says so"),
       Map.entry("alm", "its recording is not a part of the sources; shouldEmbedARecording uses its parameters"),
       Map.entry("connectome", "ConnectomeExampleTest trains it"),

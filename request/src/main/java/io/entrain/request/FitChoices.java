@@ -23,7 +23,7 @@ public sealed class FitChoices extends OptionGroup permits FitSpec {
   @Option(
       names = "--inputs",
       paramLabel = "KIND", converter = OptionConverters.KindOfInputs.class,
-      description = "What tells the network the time and the condition: tiled, pulses, cues or none. The network mainly replays "
+      description = "What tells the network the time and the condition: tiled, pulses or none. The network mainly replays "
           + "tiled inputs; with pulses, it has to generate the activity (default: "
           + DEFAULT_INPUTS + ").")
   public @Nullable Inputs inputs;

@@ -40,8 +40,7 @@ public final class InitRequest extends Submittable {
       paramLabel = "KIND",
       description = {
         "What tells a new network for a recording the time and the condition: neurons that fire one after the other until the next event "
-            + "(tiled), pulses of at most 100 ms, for a network with hidden neurons (pulses), neurons whose rates decay "
-            + "slowly after each event (cues), or none (default: ${DEFAULT-VALUE})."
+            + "(tiled), pulses of at most 100 ms, for a network with hidden neurons (pulses), or none (default: ${DEFAULT-VALUE})."
       })
   public String inputs = FitChoices.DEFAULT_INPUTS;
 

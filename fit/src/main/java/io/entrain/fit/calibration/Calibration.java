@@ -143,11 +143,6 @@ public final class Calibration {
         : neuronSeconds / neurons;
   }
 
-  /** The pilot run with which every calibration begins. */
-  public Round firstRound() {
-    return new Round(1, "none", 0, () -> network(Removal.NONE, List.of()));
-  }
-
   /** Compares these trials with the rates to be learned. */
   public PilotErrors errors(List<PilotRun.Spikes> simulated) {
     Experiment network = draft.network();

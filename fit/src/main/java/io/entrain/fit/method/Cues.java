@@ -1,35 +1,31 @@
 package io.entrain.fit.method;
 
 import io.entrain.attributes.AttributeTable;
+import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.calibration.Step;
 import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
-import io.entrain.fit.design.DesignSetting;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.network.CouplingStart;
 import io.entrain.fit.network.EventInputs;
 import io.entrain.fit.network.NetworkRequest;
-import io.entrain.fit.network.RecurrentParameters;
-import io.entrain.fit.network.SessionCouplings;
 import io.entrain.training.metrics.RecordedUnits;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/** Input neurons begin to fire at each event, and their rates decay. The network must bridge the time between such cues. */
+/**
+ * Input neurons begin to fire at each event, and their rates decay. No new network gets such cues: this method serves stored networks, and
+ * parameter files that ask for them.
+ */
 record Cues() implements FitMethod {
-  /** The ridge penalty of a network that bridges cues without couplings. It is smaller, because its recurrent weights must do more. */
-  private static final DesignSetting CUE_PENALTY = DesignSetting.number("cue_penalty", 0.7);
-
-  /** The decay times with which a network without couplings may bridge cues. The first one suits most recordings. */
-  private static final List<Double> DECAYS_MS = List.of(500.0, 250.0);
+  /** Synapses at least as slow as this bridge the time between cues, and carry no couplings. */
+  private static final double MIN_BRIDGING_DECAY_MS = 250;
 
   @Override
   public String name() {
@@ -42,34 +38,29 @@ record Cues() implements FitMethod {
   }
 
   @Override
-  public List<DesignSetting> settings() {
-    return List.of(CUE_PENALTY);
+  public void requireForNewNetworks() {
+    throw notForNewNetworks();
   }
 
   @Override
   public String parameters(NetworkRequest request) {
-    return parameters(request, request.couplings().map(SessionCouplings::tauMs).orElse(DECAYS_MS.getFirst()));
+    throw notForNewNetworks();
   }
 
-  private String parameters(NetworkRequest request, double decayMs) {
-    return EventInputs.addCues(RecurrentParameters.text(request, design(request), decayMs), request, decayMs);
-  }
-
-  /** Most networks cannot bridge cues with the fast synapses of their couplings, so slow ones without couplings come first. */
-  @Override
-  public List<String> candidates(NetworkRequest request, CouplingSearch search) {
-    Optional<String> coupled = search.parameters(this, request, OptionalDouble.empty());
-    return Stream.concat(DECAYS_MS.stream().map(decayMs -> parameters(request, decayMs)), coupled.stream()).toList();
+  private static ConfigException notForNewNetworks() {
+    return new ConfigException(
+        "`inputs` cues: new networks no longer get these inputs; use `inputs` pulses if the network is to keep the time and the condition "
+            + "by itself, and otherwise `inputs` tiled");
   }
 
   @Override
   public OptionalDouble couplingTauMs(ExperimentConfig config, int simultaneous) {
-    return CouplingStart.tauMs(config, simultaneous).stream().filter(tauMs -> tauMs < Collections.min(DECAYS_MS)).findFirst();
+    return CouplingStart.tauMs(config, simultaneous).stream().filter(tauMs -> tauMs < MIN_BRIDGING_DECAY_MS).findFirst();
   }
 
   @Override
   public FitDesign.Choices choices(NetworkTraits network, DesignOverrides settings) {
-    return FitDesign.Choices.ofTraining(network.coupled() ? CommonSettings.RECURRENT_PENALTY : CUE_PENALTY, settings);
+    return FitDesign.Choices.ofTraining(CommonSettings.RECURRENT_PENALTY, settings);
   }
 
   @Override

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  * <li>whether it supports the options ({@link #requireSupported(Options)});
- * <li>the parameter files that may suit the estimated rates ({@link #candidates});
- * <li>the decisions for the chosen one ({@link #design});
+ * <li>the parameter file that suits the estimated rates ({@link #chooseParameters});
+ * <li>the decisions for this network ({@link #design});
  * <li>the steps that give it its initial weights and targets ({@link #calibration});
  * <li>its sentences of the methods paragraph ({@link #describe}).
  * </ol>
@@ -122,17 +122,20 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals, T
   /** Checks the sources of an initialisation in the same way, by the names of those that are given. */
   default void requireSupportedSources(List<String> given) {}
 
+  /** Throws a {@link ConfigException} if this method only serves networks that have their parameters already. */
+  default void requireForNewNetworks() {}
+
   /** The parameter file for a request. */
   String parameters(NetworkRequest request);
 
-  /** The parameter files among which pilot runs choose, the usual one first. By default, there is one, with couplings if possible. */
-  default List<String> candidates(NetworkRequest request, CouplingSearch search) {
-    return List.of(search.parameters(this, request, OptionalDouble.empty()).orElseGet(() -> parameters(request)));
+  /** The parameter file for a recording, with its couplings if that is possible. */
+  default String chooseParameters(NetworkRequest request, CouplingSearch search) {
+    return search.parameters(this, request, OptionalDouble.empty()).orElseGet(() -> parameters(request));
   }
 
-  /** The candidates of a fit, which has these estimates from its training trials. */
-  default List<String> candidates(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
-    return candidates(request, search);
+  /** The parameter file of a fit, which has these estimates from its training trials. */
+  default String chooseParameters(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
+    return chooseParameters(request, search);
   }
 
   /** As {@link CouplingStart#tauMs}, but also empty if the method gives this network no couplings. */

@@ -139,8 +139,8 @@ record Pulses() implements FitMethod {
   }
 
   @Override
-  public List<String> candidates(NetworkRequest request, CouplingSearch search) {
-    return List.of(parameters(request));
+  public String chooseParameters(NetworkRequest request, CouplingSearch search) {
+    return parameters(request);
   }
 
   @Override

@@ -84,10 +84,10 @@ sealed interface Signals extends FitMethod permits TiledSignals, PulsedSignals {
   }
 
   @Override
-  default List<String> candidates(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
+  default String chooseParameters(NetworkRequest request, CouplingSearch search, Estimates estimates, ProgressListener progress) {
     progress.advanced("fitting the GLM", 0, 1);
     SignalModel model = estimates.signals();
-    return List.of(parameters(request.withSignals(code(model).size()), model));
+    return parameters(request.withSignals(code(model).size()), model);
   }
 
   @Override

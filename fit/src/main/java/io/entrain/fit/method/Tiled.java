@@ -84,8 +84,8 @@ record Tiled(boolean signalsCondition) implements FitMethod {
   }
 
   @Override
-  public List<String> candidates(NetworkRequest request, CouplingSearch search) {
-    return List.of(search.parameters(this, request, requiredDecayMs(request.rates().undisturbed())).orElseGet(() -> parameters(request)));
+  public String chooseParameters(NetworkRequest request, CouplingSearch search) {
+    return search.parameters(this, request, requiredDecayMs(request.rates().undisturbed())).orElseGet(() -> parameters(request));
   }
 
   /**

@@ -63,20 +63,11 @@ public final class EventInputs {
   private static final int MAX_LONG_TILES = 600;
 
   private static final int FEWEST = 40;
-  private static final int MAX_CUES = 600;
-
-  /** Time constants of the plastic current before the targets begin, in which a network with cues has its inputs already. */
-  private static final double LEAD_IN = 2;
 
   /** The penalty on their weights, as a multiple of the mean of r'r. Tiled inputs need a small one to build brief responses. */
   private static final double TILED_PENALTY = 0.1;
 
-  private static final double CUE_PENALTY = 0.6;
-
   private static final int TONIC_NEURONS = 4;
-  /** Neurons that respond to a cue, for each task. The more there are, the less their single spikes matter. */
-  private static final int CUE_NEURONS = 80;
-  private static final int MAX_CUE_NEURONS = 240;
 
   private static final String NO_STIMULUS = """
 
@@ -95,14 +86,11 @@ public final class EventInputs {
   private final List<Event> events;
   private final ResponseWidths widths;
 
-  /** The values of the template that differ between the kinds of responses. {@code more}: further lines. */
-  private record Kind(String responses, int neurons, String leadIn, String baseRate, double penalty, String more) {}
-
-  private EventInputs(NetworkRequest request, DoublePredicate isLate, double decayMs) {
+  private EventInputs(NetworkRequest request, double decayMs) {
     this.request = request;
     this.decayMs = decayMs;
     rates = request.rates().undisturbed();
-    events = events(rates, isLate);
+    events = events(rates, timeMs -> timeMs >= request.rates().rowMs());
     widths = affordable(new ResponseSharpness(rates).widthMs(rates.peakWidthMs().orElse(SHORTEST_MS), LONGEST_MS));
   }
 
@@ -113,15 +101,7 @@ public final class EventInputs {
 
   /** Adds tiled inputs whose weights have this penalty, as a multiple of the mean of r'r. */
   public static String addTiled(String parameters, NetworkRequest request, double decayMs, double penalty) {
-    EventInputs inputs = new EventInputs(request, timeMs -> timeMs >= request.rates().rowMs(), decayMs);
-    return inputs.addTo(parameters, new Kind("tiled", inputs.tiles(inputs.widths), "stim_off", "0 Hz", penalty, NO_STIMULUS));
-  }
-
-  /** Adds cues to a parameter file. {@code decayMs}: the time constant of the plastic current. */
-  public static String addCues(String parameters, NetworkRequest request, double decayMs) {
-    EventInputs inputs = new EventInputs(request, _ -> false, decayMs);
-    String leadIn = "min(stim_off, " + ParameterTexts.ms(Math.rint(LEAD_IN * decayMs)) + ")";
-    return inputs.addTo(parameters, new Kind("cues", inputs.cues(), leadIn, "5 Hz", CUE_PENALTY, ""));
+    return new EventInputs(request, decayMs).addTo(parameters, penalty);
   }
 
   /** Whether the input neurons of a network have these {@code responses} to events. */
@@ -170,29 +150,22 @@ public final class EventInputs {
     return values;
   }
 
-  private String addTo(String recurrent, Kind kind) {
+  private String addTo(String recurrent, double penalty) {
     Map<String, String> values = placeholders(events, EventResponses.ARGUMENTS);
-    values.put("count", String.valueOf(kind.neurons + request.signals() + TONIC_NEURONS));
+    values.put("count", String.valueOf(tiles(widths) + request.signals() + TONIC_NEURONS));
     values.put("every", request.inputInterval());
-    values.put("lead", kind.leadIn);
-    values.put("responses", kind.responses);
     values.put("narrowest", ParameterTexts.ms(widths.narrowestMs()));
     values.put("widest", ParameterTexts.ms(widths.widestMs()));
     values.put("peak", rates.peakWidthMs().isPresent() ? NARROW_PEAK_RATE : PEAK_RATE);
-    values.put("base", kind.baseRate);
     values.put("penalty", "1");
-    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values, kind), Path.of("")).experiment();
+    ExperimentConfig config = ConfigLoader.parse("seed = 1\n" + recurrent + text(values), Path.of("")).experiment();
     double power = power(new EventResponses(config, config.generators().feedForwardRates()), config);
-    values.put("penalty", ParameterTexts.rounded(kind.penalty * power, 1));
-    return recurrent + text(values, kind);
+    values.put("penalty", ParameterTexts.rounded(penalty * power, 1));
+    return recurrent + text(values);
   }
 
-  private String text(Map<String, String> values, Kind kind) {
-    return ConfigTemplate.EVENTS.text(values) + kind.more + TONIC + request.signalsText();
-  }
-
-  private int cues() {
-    return Math.min(Math.clamp((long) CUE_NEURONS * rates.tasks(), 2 * CUE_NEURONS, MAX_CUE_NEURONS) * events.size(), MAX_CUES);
+  private String text(Map<String, String> values) {
+    return ConfigTemplate.EVENTS.text(values) + NO_STIMULUS + TONIC + request.signalsText();
   }
 
   /** The number of neurons with tiled responses: in proportion to the number of widths in the longest intervals between events. */

@@ -36,7 +36,7 @@ class DesignOverridesTest {
 
   @Test
   void shouldRefuseAnyTextOrReadItsOwnFormOfItAgain() {
-    List<String> words = List.of("loops=", "regression=", "cue_penalty=", "false", "1", "0", ".", "e", "-", ",", "=", " ");
+    List<String> words = List.of("loops=", "regression=", "coupled_penalty=", "false", "1", "0", ".", "e", "-", ",", "=", " ");
     SplittableRandom random = new SplittableRandom(1);
     List<DesignOverrides> accepted = new ArrayList<>();
     for (int i = 0; i < 3000; i++) {

@@ -56,7 +56,7 @@ class FitMethodTest {
       TILED | true  | LX = 4001           | ''               | false | 400  | 50 | 50
       TILED | true  | ''                  | regression=false | false | 1000 | 50 | 50
       CUES  | true  | ''                  | ''               | false | 2    | 20 | 50
-      CUES  | false | ''                  | loops=7          | false | 0.7  | 7  | 7
+      CUES  | false | ''                  | loops=7          | false | 2    | 7  | 7
       """)
   void shouldChooseTheStartThePenaltyAndTheLoopsTogether(
       Inputs inputs, boolean coupled, String parameters, String overrides, boolean regression, double penalty, int pilotLoops, int loops) {
@@ -122,7 +122,7 @@ class FitMethodTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CUES")
   void shouldRecogniseItsOwnParameters(Inputs inputs) {
     FitMethod method = RecordedNetwork.method(inputs);
     String parameters = method.parameters(NetworkRequest.of(new GivenRates(RateTable.of(2, 20, 4, (_, bin, _) -> 5 + bin), 20)));

@@ -96,7 +96,7 @@ class RecordedNetworkTest {
     Optional<SessionCouplings> couplings =
         Optional.of(couplings(1, -1));
     assertThat(
-        RecordedNetwork.method(Inputs.CUES).parameters(new NetworkRequest(rates, couplings, OptionalInt.empty(), null, LONG_TRAINING)))
+        RecordedNetwork.method(Inputs.NONE).parameters(new NetworkRequest(rates, couplings, OptionalInt.empty(), null, LONG_TRAINING)))
         .contains("penlambda = 0.0003 ");
     assertThat(
         RecordedNetwork.method(Inputs.TILED).parameters(new NetworkRequest(rates, couplings, OptionalInt.empty(), null, LONG_TRAINING)))
@@ -169,7 +169,7 @@ class RecordedNetworkTest {
   void shouldKnowTheUnitOfTheTimesOfEvents() {
     trials =
         trials.with("cue", column(101_000, 7000, 0)).with("lick time", column(102_000, 7000, 0)).with("reward", column(104_000, 7000, 0));
-    PluginConfig responses = config(parameters(Inputs.CUES, ", \"time_unit_s\": 0.001")).generators().feedForwardRates();
+    PluginConfig responses = config(parameters(Inputs.TILED, ", \"time_unit_s\": 0.001")).generators().feedForwardRates();
     assertThat(responses.numbers("lick_time")).containsExactly(1500, 1500);
   }
 
@@ -192,7 +192,7 @@ class RecordedNetworkTest {
   @Test
   void shouldKnowOnlyOfTiledInputsThatTheyTellTheTask() {
     assertThat(FitMethod.of(config(parameters(Inputs.TILED, ""))).signalsCondition()).isTrue();
-    assertThat(FitMethod.of(config(parameters(Inputs.CUES, ""))).signalsCondition()).isFalse();
+    assertThat(FitMethod.of(config(parameters(Inputs.TILED, "") + "feedforward_rates.args.responses = cues")).signalsCondition()).isFalse();
     assertThat(FitMethod.of(config("seed = 1\nLX = 4")).signalsCondition()).isFalse();
   }
 
@@ -230,17 +230,16 @@ class RecordedNetworkTest {
         trial -> IntStream.range(0, 20).mapToLong(spike -> TrialSpikes.pack(firstMs + 10 * spike, trial % 2)).toArray());
   }
 
-  private double[] windowStart(Inputs inputs) {
-    return config(parameters(inputs, "")).generators().feedForwardRates().numbers("window_start");
+  private double[] windowStart() {
+    return config(parameters(Inputs.TILED, "")).generators().feedForwardRates().numbers("window_start");
   }
 
   @Test
   void shouldTellTheTaskBeforeTheFirstEventIfTheNeuronsKnowIt() {
     spikes = Optional.of(spikesFrom(100));
-    assertThat(windowStart(Inputs.TILED)).containsExactly(0, 0);
-    assertThat(windowStart(Inputs.CUES)).containsExactly(0, 0);
+    assertThat(windowStart()).containsExactly(0, 0);
     spikes = Optional.of(spikesFrom(600));
-    assertThat(windowStart(Inputs.TILED)).containsExactly(0);
+    assertThat(windowStart()).containsExactly(0);
   }
 
   @Test

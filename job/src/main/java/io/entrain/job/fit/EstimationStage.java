@@ -6,13 +6,11 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.files.AtomicFile;
-import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
 import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.FitTiming;
 import io.entrain.fit.RecordedNetwork;
 import io.entrain.fit.SettingsCheck;
-import io.entrain.fit.calibration.CandidateNetwork;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
 import io.entrain.fit.events.AlignmentCheck;
@@ -77,7 +75,7 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
         new RecordedCouplings(estimates, !spec.noCouplings, spec.excitatory, reporter, listener);
     boolean userParameters = Files.exists(parameterFile());
     if (!userParameters) {
-      chooseParameters(rates, couplings, listener);
+      chooseParameters(rates, couplings);
       reportParameters(rates, alignment);
     }
     CalibrationStage calibration = new CalibrationStage(directory, spec.settings(), plan.overrides(), reporter);
@@ -95,16 +93,11 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     reporter.report(draft.result);
   }
 
-  private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings, CouplingOutcome.Listener outcomes) {
+  private void chooseParameters(EstimatedRates rates, RecordedCouplings couplings) {
     GivenSettings settings = plan.spec().settings();
     NetworkRequest request = new NetworkRequest(rates, Optional.empty(), couplings.excitatoryCount(), plan.spec().hidden, plan.overrides());
-    List<String> networks = method().candidates(request, new CouplingSearch(couplings, settings, directory), estimates, reporter);
-    List<String> candidates = networks.stream().map(text -> FitTiming.addTo(text, rates, settings, directory, plan.overrides())).toList();
-    writeParameters(candidates.getFirst());
-    if (candidates.size() > 1 && design(config(), false, rates).allowsCalibration()) {
-      List<CandidateNetwork> validated = candidates.stream().map(text -> validate(text, rates, couplings)).toList();
-      writeParameters(CandidateNetwork.choose(validated, message -> outcomes.occurred(CouplingOutcome.ALL_REMOVED, message)).parameters());
-    }
+    String chosen = method().chooseParameters(request, new CouplingSearch(couplings, settings, directory), estimates, reporter);
+    AtomicFile.writeText(parameterFile(), plan.withParameterFile(FitTiming.addTo(chosen, rates, settings, directory, plan.overrides())));
   }
 
   private FitDesign design(ExperimentConfig config, boolean coupled, EstimatedRates rates) {
@@ -142,21 +135,6 @@ record EstimationStage(Path directory, FitPlan plan, RecordingFile recording, Es
     Runnable nextStep = design.allowsCalibration() && spec.hasVariability() ? estimates::variability : () -> {};
     return new Draft(
         Parallel.beside(nextStep, () -> calibration.writeDraft(couplings.addTo(options, config, design, outcomes), provenance)), design);
-  }
-
-  private CandidateNetwork validate(String parameters, EstimatedRates rates, RecordedCouplings couplings) {
-    writeParameters(parameters);
-    return reporter.context().with(new CalibrationStage.PilotListener(reporter)).run(quiet -> {
-      CalibrationStage calibration = new CalibrationStage(directory, plan.spec().settings(), plan.overrides(), quiet);
-      FitDesign design = writeDraft(calibration, rates, AlignmentCheck.NONE, couplings, CouplingOutcome.Listener.NONE).design;
-      return new CandidateNetwork(parameters, design.start().couplings(), calibration.unexplained(design));
-    });
-  }
-
-  /** The earlier file goes first, so that one that is left by an interruption is never taken for that of the user. */
-  private void writeParameters(String text) {
-    Directories.remove(parameterFile());
-    AtomicFile.writeText(parameterFile(), plan.withParameterFile(text));
   }
 
   private Path parameterFile() {

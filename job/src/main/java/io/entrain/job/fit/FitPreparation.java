@@ -121,10 +121,14 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
       reporter.warn(directory + ": its fit was begun with another recording; it begins anew");
     }
     FitSpec given = request.spec.over(stored.filter(_ -> request.recording == null).map(FitPlan::spec).orElse(new FitSpec()));
-    Inputs inputs = hasParameters() && !ownParameters
+    boolean userParameters = hasParameters() && !ownParameters;
+    Inputs inputs = userParameters
         ? continuation.requireInputs(ConfigLoader.loadForInitialisation(directory, given.settings()).experiment())
         : Objects.requireNonNullElse(given.inputs, Inputs.parse(FitChoices.DEFAULT_INPUTS));
     MethodOptions options = MethodOptions.of(inputs, recording.session());
+    if (!userParameters) {
+      options.method().requireForNewNetworks();
+    }
     options.requireSupported(request.spec);
     requireNoLoops(options.method().copiesWeights());
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());

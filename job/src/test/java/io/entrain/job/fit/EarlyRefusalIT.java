@@ -62,7 +62,8 @@ class EarlyRefusalIT {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       TILED  | dt = 0.3 ms          | dt = 0.3 ms: must divide 1 ms, or be a whole number of ms
-      CUES   | sig = -1             | sig = -1: must not be negative
+      TILED  | sig = -1             | sig = -1: must not be negative
+      CUES   | seed = 1             | new networks no longer get these inputs; use `inputs` pulses
       TILED  | stim_on = 5 s        | must not be after stim_off
       TILED  | Ncells = 500         | Ncells = 500: must be
       NONE   | train_duration = 9 s | train_duration = 9000 ms: must suit the recording

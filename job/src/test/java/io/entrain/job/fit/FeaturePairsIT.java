@@ -253,7 +253,6 @@ class FeaturePairsIT {
     assertThat(methods).contains("network of " + neurons + " leaky", "weights after " + test.checkpointLoop() + " simulated");
     says.accept(neurons - units(fitCase) + " of the neurons were hidden", fitCase.inputs() == Inputs.PULSES);
     says.accept("fired in sequence", fitCase.inputs() == Inputs.TILED);
-    says.accept("began to fire at each event", fitCase.inputs() == Inputs.CUES);
     says.accept("with a stimulation entered the fit", fitCase.has(Feature.LEARNED_STIMULATION));
     says.accept("were simulated as currents", fitCase.paradoxical());
     says.accept("were not learned: som.", fitCase.has(Feature.PREDICTED_STIMULATION));

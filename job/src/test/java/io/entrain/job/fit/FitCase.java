@@ -22,6 +22,8 @@ record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxi
   }
 
   static final int HIDDEN = 96;
+  private static final List<Inputs> INPUTS = List.of(Inputs.TILED, Inputs.NONE, Inputs.PULSES);
+
   static final String EXCITATORY = "type == 'pyr'";
 
   FitCase(Inputs inputs, Set<Feature> features, long seed) {
@@ -32,7 +34,7 @@ record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxi
   static List<FitCase> withParadoxicalLight(RandomGenerator random) {
     Stream<FitCase> features = Arrays.stream(Feature.values())
         .map(feature -> new FitCase(Inputs.TILED, EnumSet.of(Feature.LEARNED_STIMULATION, feature), random.nextInt(1000), true));
-    Stream<FitCase> inputs = Stream.of(Inputs.CUES, Inputs.PULSES, Inputs.NONE)
+    Stream<FitCase> inputs = Stream.of(Inputs.PULSES, Inputs.NONE)
         .map(kind -> new FitCase(kind, EnumSet.of(Feature.LEARNED_STIMULATION), random.nextInt(1000), true));
     return Stream.concat(features, inputs).toList();
   }
@@ -41,7 +43,7 @@ record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxi
   static List<FitCase> allPairs(RandomGenerator random) {
     List<FitCase> cases = new ArrayList<>();
     for (Feature feature : Feature.values()) {
-      for (Inputs inputs : Inputs.values()) {
+      for (Inputs inputs : INPUTS) {
         cases.add(new FitCase(inputs, EnumSet.of(feature), random.nextInt(1000)));
       }
       for (Feature other : Feature.values()) {
@@ -57,7 +59,7 @@ record FitCase(Inputs inputs, Set<Feature> features, long seed, boolean paradoxi
   static List<FitCase> sample(RandomGenerator random) {
     List<FitCase> cases = new ArrayList<>();
     List<Feature> shuffled = Arrays.asList(Feature.values());
-    for (Inputs inputs : Inputs.values()) {
+    for (Inputs inputs : INPUTS) {
       Collections.shuffle(shuffled, random);
       EnumSet<Feature> half = EnumSet.copyOf(shuffled.subList(0, shuffled.size() / 2));
       cases.add(new FitCase(inputs, half, random.nextInt(1000)));

@@ -310,7 +310,7 @@ class FitJobIT {
 
   @Test
   void shouldChooseParametersAgainIfAnUntrainedFitGetsOtherOptions() {
-    kill(SPEC.withFold(1).withInputs(Inputs.CUES), "training", 1);
+    kill(SPEC.withFold(1).withInputs(Inputs.NONE), "training", 1);
     fit(SPEC.withInputs(Inputs.TILED));
     assertThat(digests(network())).isEqualTo(digests(shared.resolve("network")));
   }
