@@ -38,7 +38,8 @@ class Spikes(WithOutputs):
 
     ``times_s``, ``trial`` and ``neuron`` (spikes): the time of each spike after the alignment event, and the indices of its trial and its
     neuron. ``conditions`` (trials): the condition of each trial. ``unit_ids``: the id of each neuron in the recording. ``window_s``: the
-    beginning and the end of the trials.
+    beginning and the end of the trials. A simulated spike has the time at which its step ends, so the window and each of its bins include
+    their end, and not their beginning.
 
     ``units``: a table with the ``unit_id`` of each neuron, and its columns in the recording. ``trials``: one with the index ``trial`` and
     the ``condition`` of each trial. Recorded trials also have all their columns, and simulated ones those of ``by``. If the recording has
@@ -59,7 +60,7 @@ class Spikes(WithOutputs):
         tasks = source["trials/task"][:]
         trial = np.repeat(np.arange(len(tasks)), np.diff(source["trials/offsets"][:]))
         times_ms = source["spikes/network/timestamps"][:] - source["trials/start"][:][trial] - source.attrs["stim_off_ms"]
-        inside = (times_ms > -1000 * TOLERANCE_S) & (times_ms < duration_ms - 1000 * TOLERANCE_S)
+        inside = (times_ms > 1000 * TOLERANCE_S) & (times_ms < duration_ms + 1000 * TOLERANCE_S)
         neurons = int(source.attrs["neurons"]) - (0 if hidden else alignment.hidden)
         neuron = source["spikes/network/node_ids"][:].astype(int)
         inside &= neuron < neurons
@@ -111,7 +112,8 @@ class Spikes(WithOutputs):
         """
         width_s = self._bin_s if bin_s is None else bin_s
         shape = (len(self.conditions), whole_bins(self.window_s[1] - self.window_s[0], width_s), len(self.unit_ids))
-        return histogram(self.trial, self.times_s - self.window_s[0], self.neuron, shape, width_s)
+        within_step_s = self.times_s - self.window_s[0] - 2 * TOLERANCE_S
+        return histogram(self.trial, within_step_s, self.neuron, shape, width_s)
 
     def to_pynapple(self, gap_s: float = 1.0) -> Any:
         """A ``TsGroup`` with the metadata ``units``, whose keys are their ids, or their indices if the ids are no integers. Needs pynapple.

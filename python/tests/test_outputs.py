@@ -57,6 +57,18 @@ class OutputsTest(unittest.TestCase):
         r2 = 1 - np.nanmean((alone.outputs - WANTED[:4]) ** 2)
         np.testing.assert_allclose(rows.without["perturbed", "r2"], r2, atol=1e-5)
 
+    def test_gives_the_spikes_that_the_last_output_counts(self) -> None:
+        spikes = self.network.simulate(inputs=INPUTS[:8], seed=2)
+        self.assertAlmostEqual(spikes.times_s.max(), 0.2)
+        self.assertGreater(spikes.times_s.min(), 0)
+        with h5py.File("task/readout.h5") as stored:
+            weights, constant, tau_ms = stored["readout_weights"][:, 0], stored["constants"][0], stored.attrs["tau_ms"]
+        late = spikes.times_s > 0.19 + 1e-9
+        traces = weights[spikes.neuron[late]] * np.exp(1000 * (spikes.times_s[late] - 0.2) / tau_ms) / tau_ms
+        before, last = (spikes.outputs[:, -2:, 0] - constant).T
+        np.testing.assert_allclose(last, before * np.exp(-10 / tau_ms) + np.bincount(spikes.trial[late], traces), atol=1e-5)
+        np.testing.assert_array_equal(spikes.counts(0.01)[:, -1].sum(axis=1), np.bincount(spikes.trial[late]))
+
     def test_chooses_only_if_it_knows_when(self) -> None:
         longer = np.pad(INPUTS[:2], ((0, 0), (0, 5), (0, 0)))
         self.assertEqual(self.network.simulate(inputs=INPUTS[:2], seed=1).choices.tolist(), ["+", "-"])
