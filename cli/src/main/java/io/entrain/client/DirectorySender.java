@@ -10,6 +10,7 @@ import io.entrain.cluster.transfer.Upload;
 import io.entrain.config.ConfigException;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.config.loading.UnfinishedFit;
 import io.entrain.files.IoFailures;
 import io.entrain.files.Json;
 import io.entrain.files.PortablePaths;
@@ -91,6 +92,7 @@ public final class DirectorySender {
     }
     if (!init && !(DirectoryIdentity.of(local) instanceof DirectoryIdentity.Study)
         && !Files.exists(local.resolve(ParameterSnapshot.FILE_NAME))) {
+      UnfinishedFit.refuse(local);
       throw new ConfigException(given + ": is not initialised; run 'entrain init " + SafeText.shellWord(given) + "' first, or add --init");
     }
     NavigableMap<String, Path> files = Uploader.filesOf(given, local);

@@ -31,7 +31,10 @@ public final class ConfigLoader {
    */
   public static LoadedConfig load(Path directory) {
     String missing = directory + ": no seed has been drawn yet; run 'entrain init " + directory + "' first";
-    return load(directory, GivenSettings.NONE, seeds -> OptionalLong.of(seeds.read().orElseThrow(() -> new ConfigException(missing))));
+    return load(directory, GivenSettings.NONE, seeds -> OptionalLong.of(seeds.read().orElseThrow(() -> {
+      UnfinishedFit.refuse(directory);
+      return new ConfigException(missing);
+    })));
   }
 
   /**
@@ -214,6 +217,7 @@ public final class ConfigLoader {
   private static Config read(Path directory, Config besides) {
     Path file = directory.resolve(FILE_NAME);
     if (!Files.isRegularFile(file)) {
+      UnfinishedFit.refuse(directory);
       String advice = inner(directory).map(network -> "name one of the data directories in it, such as " + network)
           .orElse("'entrain init %s' creates it with default parameters".formatted(directory));
       throw new ConfigException(file + ": there is no such file; " + advice);

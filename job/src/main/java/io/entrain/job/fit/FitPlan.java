@@ -2,6 +2,7 @@ package io.entrain.job.fit;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.entrain.config.loading.ConfigLoader;
+import io.entrain.config.loading.UnfinishedFit;
 import io.entrain.files.AtomicFile;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DataFileException;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * stored at once in the data directory, so that an interrupted fit continues as if it had not been interrupted. Not thread-safe.
  */
 final class FitPlan {
-  static final String FILE = StoredDesign.PLAN_FILE;
+  static final String FILE = UnfinishedFit.PLAN_FILE;
 
   /** The stages of a fit, in their order. */
   enum Stage {

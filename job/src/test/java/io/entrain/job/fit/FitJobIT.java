@@ -9,6 +9,7 @@ import io.entrain.Entrain;
 import io.entrain.ExportOptions;
 import io.entrain.LearningCurve;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ConfigLoader;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.parallel.Parallel;
 import io.entrain.engine.simulation.NeuronPerturbation;
@@ -21,11 +22,13 @@ import io.entrain.job.CoupledRecording;
 import io.entrain.job.JobContext;
 import io.entrain.job.JobListener;
 import io.entrain.job.Reporter;
+import io.entrain.job.TestJob;
 import io.entrain.job.sweep.SweepJob;
 import io.entrain.network.NeuronRange;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.request.SweepRequest;
+import io.entrain.request.TestRequest;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Recipe;
@@ -297,6 +300,17 @@ class FitJobIT {
     fit(SPEC);
     assertEqualTo(shared.resolve("network"), undisturbed, fit(SPEC));
     assertThat(network().resolve(ProvenanceFile.FIT_SUMMARY)).content().contains("weakened");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"estimating the recorded rates", PILOT_TRIALS})
+  void shouldAdviseToRepeatAKilledFitAndDrawNoOtherSeed(String phase) throws IOException {
+    kill(SPEC, phase, 1);
+    Map<Path, String> left = checksums();
+    assertThatThrownBy(() -> TestJob.run(TestRequest.of(network(), 2), JobContext.local(1, JobListener.NONE)))
+        .hasMessageContainingAll("repeat it", "'entrain fit ").hasMessageNotContaining("entrain init");
+    assertThatThrownBy(() -> ConfigLoader.load(network())).hasMessageContaining("'entrain fit ");
+    assertThat(checksums()).isEqualTo(left);
   }
 
   @Test

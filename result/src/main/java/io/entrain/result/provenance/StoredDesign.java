@@ -2,6 +2,7 @@ package io.entrain.result.provenance;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.entrain.config.loading.UnfinishedFit;
 import io.entrain.config.upgrade.EarlierFits;
 import io.entrain.files.ChecksummedJson;
 import io.entrain.files.DamagedFileException;
@@ -22,9 +23,6 @@ import java.util.function.Function;
 /** The method by which a network was fitted, and what became of its couplings, as the plan in its directory stores them. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Set<CouplingOutcome> outcomes) {
-  /** The file with the plan of a fit. */
-  public static final String PLAN_FILE = "fit-plan.json";
-
   /**
    * Reads the design of an initialised network. If none is stored, as after {@code init}, it is that of today's method.
    *
@@ -56,7 +54,7 @@ public record StoredDesign(FitDesign design, DesignOverrides designOverrides, Se
     if (network.provenance().fit() == null) {
       return Optional.empty();
     }
-    return readPlan(network.path().resolve(PLAN_FILE), plan -> {
+    return readPlan(network.path().resolve(UnfinishedFit.PLAN_FILE), plan -> {
       boolean applies = plan.hasNonNull("design") && plan.at("/stages/calibration/complete").asBoolean();
       return applies ? Optional.of(Json.read(plan, StoredDesign.class)) : Optional.empty();
     });

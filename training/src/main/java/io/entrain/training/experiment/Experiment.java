@@ -5,6 +5,7 @@ import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.config.TimeConfig;
 import io.entrain.config.loading.ParameterSnapshot;
+import io.entrain.config.loading.UnfinishedFit;
 import io.entrain.engine.learning.ChangePenalty;
 import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.linalg.Vectors;
@@ -320,6 +321,7 @@ public record Experiment(ExperimentConfig config, NetworkModel model, List<TaskT
     Path path = directory.path();
     ExperimentFiles files = directory.files();
     if (!directory.visibilityTimeout().waitUntil(files::complete)) {
+      UnfinishedFit.refuse(path);
       throw new ConfigException(path + ": not initialised; run 'entrain init " + path + "' first, or submit it to a cluster with --init");
     }
     Path record = files.path(ExperimentFiles.PARAMETERS);

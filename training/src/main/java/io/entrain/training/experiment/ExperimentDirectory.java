@@ -3,6 +3,7 @@ package io.entrain.training.experiment;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.config.loading.UnfinishedFit;
 import io.entrain.engine.parallel.Lazy;
 import io.entrain.training.checkpoint.VisibilityTimeout;
 import io.entrain.training.plugin.PluginLoader;
@@ -24,9 +25,10 @@ public record ExperimentDirectory(
   /**
    * Opens a directory that only this process uses, and reads its parameters. If they do not set a seed, one is drawn and saved.
    *
-   * @throws io.entrain.config.ConfigException if a parameter is invalid
+   * @throws io.entrain.config.ConfigException if a parameter is invalid, or if a fit has not made the network yet
    */
   public static ExperimentDirectory open(Path path) {
+    UnfinishedFit.refuse(path);
     return local(path, ConfigLoader.loadOrDrawSeed(path));
   }
 
