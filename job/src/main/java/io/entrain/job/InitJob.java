@@ -9,6 +9,7 @@ import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.ConfigTemplate;
 import io.entrain.config.loading.GivenSettings;
 import io.entrain.config.loading.LoadedConfig;
+import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.RunLock;
 import io.entrain.fit.EstimatedRatesFile;
 import io.entrain.fit.RecordedNetwork;
@@ -107,7 +108,8 @@ public final class InitJob {
   public static Result run(InitRequest request, JobContext context) {
     request.check();
     CopiedNetwork.refuseTask(request.directory, "init");
-    if (CopiedNetwork.isIn(request.directory) && Files.exists(request.directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
+    if (ParameterSnapshot.learningRule(request.directory).hasCopiedWeights()
+        && Files.exists(request.directory.resolve(ProvenanceFile.FIT_SUMMARY))) {
       throw new ConfigException(request.directory + ": has a fitted network, whose weights 'init' would replace; use a new directory");
     }
     GivenSettings.requireNoCopy(request.directory);

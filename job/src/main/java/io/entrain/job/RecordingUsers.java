@@ -2,6 +2,7 @@ package io.entrain.job;
 
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ConfigException;
+import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.DataFileException;
 import io.entrain.files.Directories;
 import io.entrain.files.SafeText;
@@ -13,7 +14,6 @@ import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.StoredNetwork;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.CheckpointStore;
-import io.entrain.training.experiment.CopiedNetwork;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ public final class RecordingUsers {
     try {
       Provenance.Recording learned = ProvenanceFile.stored(network).isEmpty() ? null : ProvenanceFile.read(network).recording();
       return learned != null && real(learned.file()).equals(real(recording.path()))
-          && (new CheckpointStore(network, "").highestLoop().isPresent() || CopiedNetwork.isIn(network))
+          && (new CheckpointStore(network, "").highestLoop().isPresent() || ParameterSnapshot.learningRule(network).hasCopiedWeights())
           && LearnedRecording.isSame(StoredNetwork.in(network), recording);
     } catch (DataFileException | ConfigException _) {
       return false; // it cannot be read, or is no data directory

@@ -8,9 +8,12 @@ import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.entrain.config.ConfigException;
+import io.entrain.config.LearningRule;
 import io.entrain.config.Parameter;
 import io.entrain.config.catalog.ParameterCatalog;
+import io.entrain.config.expression.ValueText;
 import io.entrain.files.AtomicFileSet;
+import io.entrain.files.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,17 @@ public record ParameterSnapshot(Map<String, String> values) {
       return Files.exists(file) ? Optional.of(parse(Files.readString(file))) : Optional.empty();
     } catch (IOException | ConfigException _) {
       return Optional.empty();
+    }
+  }
+
+  /** The rule with which a directory was initialised, whatever its parameter file says now; the default one if it records none. */
+  public static LearningRule learningRule(Path directory) {
+    Path file = directory.resolve(FILE_NAME);
+    String json = Files.isRegularFile(file) ? TextFile.read(file) : "{}";
+    try {
+      return ValueText.choice("learning", parse(json).values.getOrDefault("learning", ""), LearningRule.values());
+    } catch (ConfigException _) {
+      return LearningRule.BALANCED; // a damaged file is reported when the network is opened
     }
   }
 

@@ -3,6 +3,7 @@ package io.entrain.fit.method;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LearningRule;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.Draft;
@@ -202,9 +203,9 @@ public sealed interface FitMethod permits Tiled, Cues, Pulses, Plain, Signals, T
     return true;
   }
 
-  /** Whether a new network gets the weights of a teacher, and no loops of training. */
-  default boolean copiesWeights() {
-    return false;
+  /** The rule that the parameters of a new network have. */
+  default LearningRule learningRule() {
+    return LearningRule.BALANCED;
   }
 
   /** Whether the recorded neurons have outgoing synapses. Without these, a network has neither couplings nor cell types. */

@@ -2,6 +2,7 @@ package io.entrain.fit.method;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LearningRule;
 import io.entrain.engine.parallel.ProgressListener;
 import io.entrain.fit.calibration.Draft;
 import io.entrain.fit.design.DesignOverrides;
@@ -39,8 +40,8 @@ record PulsedSignals(Pulses ofAverages) implements Signals {
   }
 
   @Override
-  public boolean copiesWeights() {
-    return true;
+  public LearningRule learningRule() {
+    return LearningRule.TEACHER;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.entrain.fit.method;
 
 import io.entrain.attributes.AttributeTable;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.LearningRule;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.design.DesignOverrides;
@@ -52,6 +53,11 @@ record Task() implements FitMethod {
   @Override
   public Optional<String> adviceBelowBaseline() {
     return Optional.empty();
+  }
+
+  @Override
+  public LearningRule learningRule() {
+    return LearningRule.TEACHER;
   }
 
   @Override

@@ -10,7 +10,6 @@ import io.entrain.request.FitSpec;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.table.FoldTables;
 import io.entrain.training.checkpoint.CheckpointStore;
-import io.entrain.training.experiment.CopiedNetwork;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ public sealed interface DirectoryIdentity {
   default boolean isTrained() {
     return networks().stream().anyMatch(
         network -> Files.exists(network.resolve(ConfigLoader.FILE_NAME))
-            && (new CheckpointStore(network, "").highestLoop().isPresent() || CopiedNetwork.isIn(network)));
+            && (new CheckpointStore(network, "").highestLoop().isPresent() || ParameterSnapshot.learningRule(network).hasCopiedWeights()));
   }
 
   /**

@@ -3,8 +3,10 @@ package io.entrain.job.fit;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.comparison.StoredFolds;
 import io.entrain.config.ConfigException;
+import io.entrain.config.LearningRule;
 import io.entrain.config.loading.ConfigLoader;
 import io.entrain.config.loading.GivenSettings;
+import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.Directories;
 import io.entrain.fit.RecordedNetwork.Inputs;
 import io.entrain.fit.calibration.CouplingFallback;
@@ -81,7 +83,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
   /** {@code known}: the options of the trained network. */
   private Prepared resume(FitSpec known) {
     Path directory = request.directory;
-    requireNoLoops(CopiedNetwork.isIn(directory));
+    requireNoLoops(ParameterSnapshot.learningRule(directory));
     Integer fold = known.fold;
     int scoredFold = fold == null ? Objects.requireNonNullElse(request.spec.fold, defaultFold()) : fold;
     FitSpec readout = request.spec.over(FitPlan.read(directory).map(FitPlan::spec).orElse(new FitSpec()));
@@ -99,8 +101,8 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
     return new Prepared(plan, fold == null ? OptionalInt.empty() : OptionalInt.of(fold), scoredFold);
   }
 
-  private void requireNoLoops(boolean copied) {
-    if (copied && request.spec.loops != null) {
+  private void requireNoLoops(LearningRule rule) {
+    if (rule.hasCopiedWeights() && request.spec.loops != null) {
       throw new ConfigException("`nloops`: with pulses and signals, the weights are copied from a teacher, without loops; leave this out");
     }
   }
@@ -130,7 +132,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
       options.method().requireForNewNetworks();
     }
     options.requireSupported(request.spec);
-    requireNoLoops(options.method().copiesWeights());
+    requireNoLoops(options.method().learningRule());
     int fold = Objects.requireNonNullElse(given.fold, defaultFold());
     FitSpec spec = options.resolved(given).withFold(fold).withInputs(inputs)
         .withSeed(ConfigLoader.seedForInitialisation(directory, given.settings()));
@@ -203,7 +205,7 @@ record FitPreparation(FitRequest request, DesignOverrides design, RecordingFile 
           round -> plan.record(Stage.CALIBRATION, false, round, List.of()));
       plan.record(Stage.CALIBRATION, true, Map.of(), warnings);
       warnings.forEach(reporter::warn);
-      reporter.report(new FitJob.Calibrated(CopiedNetwork.isIn(request.directory)));
+      reporter.report(new FitJob.Calibrated(ParameterSnapshot.learningRule(request.directory).hasCopiedWeights()));
     }
     stage.discard();
     FitDirectory.forgetRecording(request.directory);

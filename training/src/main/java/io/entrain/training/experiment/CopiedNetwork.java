@@ -2,23 +2,15 @@ package io.entrain.training.experiment;
 
 import io.entrain.config.ConfigException;
 import io.entrain.config.ExperimentConfig;
+import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.files.TextFile;
 import io.entrain.input.TaskInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /** What a network with the weights of a teacher refuses. They are its initial weights, and it has no checkpoint. */
 public final class CopiedNetwork {
-  private static final Pattern RULE = Pattern.compile("\"learning\" *: *\"teacher\"");
-
   private CopiedNetwork() {}
-
-  /** Whether a directory has been initialised with such weights. Like a checkpoint, they are the result of a training. */
-  public static boolean isIn(Path directory) {
-    Path stored = directory.resolve(ExperimentFiles.PARAMETERS);
-    return Files.isRegularFile(stored) && RULE.matcher(TextFile.read(stored)).find();
-  }
 
   /** Throws a {@link ConfigException} if the network has such weights. */
   public static void refuseTraining(Path directory, ExperimentConfig config) {
@@ -31,7 +23,7 @@ public final class CopiedNetwork {
 
   /** A sweep trains its variants by least squares. */
   public static void refuseSweep(Path directory) {
-    if (isIn(directory)) {
+    if (ParameterSnapshot.learningRule(directory).hasCopiedWeights()) {
       throw new ConfigException(
           directory + ": its weights are copied from a teacher, but 'sweep' trains by least squares; make a fit for each value with `set`");
     }
