@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 public final class CopiedWeights {
   private final int neurons;
   private final int usedUnits;
-  private final int excitatoryUnits;
   private final int inputs;
   private final int[] groupSizes = new int[UNITS];
 
@@ -27,7 +26,6 @@ public final class CopiedWeights {
     this.neurons = neurons;
     this.losses = losses;
     usedUnits = network.usedUnits;
-    excitatoryUnits = network.excitatoryUnits();
     inputs = traces.inputs();
     IntStream.range(0, neurons).forEach(neuron -> groupSizes[unit(neuron)]++);
     DenseRows readout = network.outputs.weights;
@@ -68,11 +66,6 @@ public final class CopiedWeights {
   /** The unit of the teacher that a neuron belongs to. */
   public int unit(int neuron) {
     return (int) ((long) neuron * usedUnits / neurons);
-  }
-
-  /** With Dale's law, so many neurons are excitatory. They come first. */
-  public int excitatory() {
-    return Math.toIntExact(Math.ceilDiv((long) neurons * excitatoryUnits, Math.max(1, usedUnits)));
   }
 
   public double input(int neuron, int input) {

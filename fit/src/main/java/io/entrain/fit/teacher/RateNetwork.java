@@ -107,7 +107,7 @@ final class RateNetwork {
   }
 
   /** With Dale's law, so many units are excitatory. */
-  int excitatoryUnits() {
+  private int excitatoryUnits() {
     return 3 * usedUnits / 4;
   }
 

@@ -35,10 +35,6 @@ public record TeacherDesign(
     return new TeacherDesign(seed, neurons, recurrence, batches, synapticMs, earlierMs, externalInput, learningRate);
   }
 
-  public TeacherDesign withLearningRate(double rate) {
-    return new TeacherDesign(seed, neurons, recurrence, batches, tauMs, leadInMs, externalInput, rate);
-  }
-
   public TeacherDesign withExternalInput(double current) {
     return new TeacherDesign(seed, neurons, recurrence, batches, tauMs, leadInMs, current, learningRate);
   }

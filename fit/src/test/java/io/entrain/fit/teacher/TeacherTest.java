@@ -98,7 +98,6 @@ class TeacherTest {
     CopiedWeights weights = train(TeacherDesign.of(1, 100, Recurrence.DALE).withBatches(20));
 
     double[] bySource = recurrent(weights);
-    assertThat(weights.excitatory()).isEqualTo(75);
     assertThat(IntStream.range(0, bySource.length)).allMatch(i -> i < 7500 ? bySource[i] >= 0 : bySource[i] <= 0);
   }
 
@@ -121,7 +120,8 @@ class TeacherTest {
   @ParameterizedTest
   @CsvSource({"1e3, 3, far worse than constant", "1e38, 15, no longer finite"})
   void shouldSayThatATrainingHasDiverged(double learningRate, int batches, String symptom) {
-    assertThatThrownBy(() -> train(BRIEF.withBatches(batches).withLearningRate(learningRate))).isInstanceOf(ConfigException.class)
+    TeacherDesign design = new TeacherDesign(1, 128, Recurrence.FREE, batches, BRIEF.tauMs(), BRIEF.leadInMs(), 0, learningRate);
+    assertThatThrownBy(() -> train(design)).isInstanceOf(ConfigException.class)
         .hasMessageContainingAll("the training diverged", symptom);
   }
 

@@ -26,16 +26,6 @@ public record ReadoutScore(List<Accuracy> accuracies, double r2) {
    */
   public record Accuracy(double share, double error, int trials) {}
 
-  /** Both lists have an entry for each trial. */
-  public static ReadoutScore of(Readout readout, List<float[][]> outputs, List<float[][]> wanted) {
-    double[] weights = errorWeights(readout, wanted);
-    return of(
-        readout, IntStream.range(0, outputs.size()).mapToObj(trial -> readout.choices(outputs.get(trial), wanted.get(trial))).toList(),
-        wanted.stream().map(trial -> readout.choices(trial, trial)).toList(),
-        IntStream.range(0, outputs.size()).mapToDouble(trial -> Vectors.dot(weights, squaredErrors(outputs.get(trial), wanted.get(trial))))
-            .sum());
-  }
-
   /** {@code unexplained}: one minus R². */
   static ReadoutScore of(Readout readout, List<int[]> made, List<int[]> right, double unexplained) {
     List<Accuracy> accuracies = new ArrayList<>();

@@ -18,6 +18,7 @@ import io.entrain.training.readout.ReadoutWeights.Window;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,12 +77,20 @@ class ReadoutTest {
     assertThat(readout.choices(outputs, new float[][] {{NAN}, {NAN}})).containsExactly(Readout.NO_CHOICE);
   }
 
+  private static ReadoutScore score(Readout readout, List<float[][]> outputs, List<float[][]> wanted) {
+    ReadoutPlan plan = new ReadoutPlan(readout, new WantedOutputs(List.of(wanted)), null, ReadoutPlan.Inputs.GIVEN);
+    List<ReadoutTrials.Trial> trials = IntStream.range(0, outputs.size())
+        .mapToObj(trial -> plan.trial(0, trial, trial, outputs.get(trial), readout.choices(outputs.get(trial), wanted.get(trial))))
+        .toList();
+    return new ReadoutTrials(plan, trials).score().orElseThrow();
+  }
+
   @Test
   void shouldScoreOnlyTheDecisionsThatHaveARightChoice() {
     List<float[][]> wanted = List.of(new float[][] {{1, 0}, {NAN, NAN}}, new float[][] {{0, 1}, {NAN, NAN}});
     List<float[][]> outputs = List.of(new float[][] {{1, 0}, {3, 0}}, new float[][] {{0.5f, 0}, {0, 3}});
 
-    ReadoutScore score = ReadoutScore.of(readout(COUNTS, ChoiceRule.LARGEST_AT_EACH_TIME), outputs, wanted);
+    ReadoutScore score = score(readout(COUNTS, ChoiceRule.LARGEST_AT_EACH_TIME), outputs, wanted);
 
     assertThat(score.accuracies())
         .containsExactly(new ReadoutScore.Accuracy(0.5, Double.NaN, 2), new ReadoutScore.Accuracy(Double.NaN, Double.NaN, 0));
@@ -95,7 +104,7 @@ class ReadoutTest {
     float[][] wanted = {{300, 0.125f}, {-300, -0.125f}};
     float[][] outputs = {{300, 0}, {-300, 0}};
 
-    assertThat(ReadoutScore.of(task, List.<float[][]>of(outputs), List.<float[][]>of(wanted)).r2()).isEqualTo(0.5);
+    assertThat(score(task, List.<float[][]>of(outputs), List.<float[][]>of(wanted)).r2()).isEqualTo(0.5);
   }
 
   @Test
