@@ -4,11 +4,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.entrain.cli.output.ExitCode;
 import io.entrain.cli.output.JobConsole;
 import io.entrain.engine.simulation.Backend;
-import io.entrain.files.Directories;
 import io.entrain.files.HeldResults;
-import io.entrain.job.PerturbJob;
+import io.entrain.job.MainFile;
 import io.entrain.training.TrainingListener;
-import io.entrain.training.metrics.TestResultsFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -116,7 +114,7 @@ final class CommandServer {
       try {
         return switch (args[0]) {
           case "hold" -> hold(args, HeldResults.Name::of, err);
-          case "read" -> hold(args, CommandServer::resultWith, err);
+          case "read" -> hold(args, file -> new MainFile(file).heldName(), err);
           case "release" -> release();
           default -> held == null
               ? Main.run(args, System.getenv(), out, err)
@@ -138,16 +136,6 @@ final class CommandServer {
       // The command that gets this path says what is wrong with it.
     }
     return ExitCode.OK;
-  }
-
-  /** The result with this main file: a test and what follows from it, a perturbation, a scan or a screen. */
-  private static HeldResults.Name resultWith(Path file) {
-    Path folder = Directories.of(file);
-    String name = String.valueOf(file.getFileName());
-    if (name.equals(TestResultsFile.NAME)) {
-      return HeldResults.Name.resultsIn(folder);
-    }
-    return PerturbJob.heldName(file);
   }
 
   private int release() {

@@ -4,10 +4,8 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.RecordingFile;
 import io.entrain.config.ExperimentConfig;
 import io.entrain.engine.simulation.Backend;
-import io.entrain.files.Directories;
 import io.entrain.files.HeldResults.Name;
 import io.entrain.fit.method.FitMethod;
-import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationChoice;
 import io.entrain.perturbation.PerturbationNames;
 import io.entrain.perturbation.PerturbationOptions;
@@ -147,17 +145,6 @@ public final class PerturbJob {
         .reading(
             Stream.of(request.perturbations, request.recording, request.drivePattern, request.task.inputs, request.task.wanted)
                 .filter(Objects::nonNull).toList());
-  }
-
-  /** What a call holds to read the perturbation, the scan or the screen with this main file. */
-  public static Name heldName(Path file) {
-    Path folder = Directories.of(Directories.of(file));
-    String name = String.valueOf(file.getFileName()).replaceFirst("\\.h5$", "");
-    return switch (BatchFolder.of(file).orElse(null)) {
-      case SCANS -> Name.of(file);
-      case SCREENS -> ScreenJob.heldName(folder, name);
-      case null -> heldName(folder, name);
-    };
   }
 
   /** What a call holds to have the files of a perturbation to itself. */
