@@ -79,8 +79,9 @@ public record FitDesign(
   /** What a method decides for a network. The components are those of {@link Start} and {@link Training}. */
   public record Choices(boolean inputsCarryResponses, boolean regression, Penalties penalties, int loopsPerTask, boolean toLastLoop) {
     /** The choices for a network whose recurrent weights learn the responses by training alone. */
-    public static Choices ofTraining(DesignSetting recurrentPenalty, DesignOverrides settings) {
-      return new Choices(false, false, Penalties.of(recurrentPenalty, settings), settings.count(CommonSettings.LOOPS), false);
+    public static Choices ofTraining(DesignOverrides settings) {
+      Penalties penalties = Penalties.of(CommonSettings.RECURRENT_PENALTY, settings);
+      return new Choices(false, false, penalties, settings.count(CommonSettings.LOOPS), false);
     }
   }
 

@@ -6,7 +6,6 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.fit.calibration.Calibration;
 import io.entrain.fit.calibration.SharedSteps;
 import io.entrain.fit.calibration.Step;
-import io.entrain.fit.design.CommonSettings;
 import io.entrain.fit.design.DesignOverrides;
 import io.entrain.fit.design.FitDesign;
 import io.entrain.fit.design.NetworkTraits;
@@ -60,7 +59,7 @@ record Cues() implements FitMethod {
 
   @Override
   public FitDesign.Choices choices(NetworkTraits network, DesignOverrides settings) {
-    return FitDesign.Choices.ofTraining(CommonSettings.RECURRENT_PENALTY, settings);
+    return FitDesign.Choices.ofTraining(settings);
   }
 
   @Override
