@@ -28,7 +28,7 @@ final class ObservedRuns {
   private final RunRegistry registry;
   private final Map<RunId, ObservedRun> runs = new HashMap<>();
 
-  /** Reads the events that the stored histories lack. For the runs of earlier releases, these are all events. */
+  /** Reads the events that the stored histories lack. For a run that has started and has no history, these are all of its events. */
   ObservedRuns(RunRegistry registry) {
     this.registry = registry;
     try {

@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param lastKnown last known state of the run; also available when the data directory was removed or replaced
  * @param changedBy who last changed its state or priority; empty: nobody, the holder of the cluster's token, or not known
  * @param tasks the last known counts of the tasks of its job
- * @param history its last stored history. Earlier releases have stored none
+ * @param history its last stored history, which may lack later events
  */
 public record RunEntry(
     RunId id, RunRequest request, int priority, long order, Instant submitted, RunRecord lastKnown, String changedBy, Tasks tasks,
