@@ -68,6 +68,11 @@ final class Browser implements AutoCloseable {
     await("document.body.innerText.includes(" + JSON.valueToTree(text) + ")");
   }
 
+  /** Waits until the first element that a CSS selector finds is in the window. */
+  void awaitInView(String selector) {
+    await("(box => box.top >= 0 && box.bottom <= innerHeight)(document.querySelector('" + selector + "').getBoundingClientRect())");
+  }
+
   /** Waits until an expression in JavaScript is true, also if the page is loaded again, and returns its value. Errors count as false. */
   String await(String expression) {
     return Awaitility.await(expression).atMost(BrowserProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20))

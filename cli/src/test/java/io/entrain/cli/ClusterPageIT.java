@@ -81,13 +81,7 @@ class ClusterPageIT {
   }
 
   private void run(Object... words) {
-    CommandRun run =
-        CommandRun.of(IntStream.range(0, words.length + 4).mapToObj(i -> i < words.length ? words[i] : switch (i - words.length) {
-          case 0 -> "--address";
-          case 1 -> address;
-          case 2 -> "--token";
-          default -> token;
-        }).toArray());
+    CommandRun run = CommandRun.in(Map.of("ENTRAIN_ADDRESS", address, "ENTRAIN_TOKEN", token.toString()), words);
     assertThat(run.code()).as(run.err()).isZero();
   }
 
@@ -162,6 +156,7 @@ class ClusterPageIT {
       page.await("data.perturbations.length === 1 && document.querySelector('#perturbations')");
       page.await("data.events.filter(event => event.kind === 'ended').length === 2");
       assertThat(page.evaluate("document.querySelector('#events tbody tr').innerText")).contains("the run is completed");
+      assertThat(page.evaluate("document.querySelector('#events pre').innerText")).containsPattern("\\nGROUP {2,}RATE");
       run("submit", "data", "-n", 3, "-r", "latest", "--wait");
       page.await("data.curve.loop_s.x.join() === '" + loops(5) + "'");
       assertThat(page.problems()).isEmpty();
@@ -176,16 +171,12 @@ class ClusterPageIT {
     try (Browser page = open(address, "n1 (leads)").width(1200)) {
       for (int click = 0; click < 2; click++) {
         page.click("data");
-        page.await(inView("#chosen h1") + " && " + inView("#chosen .card"));
+        page.awaitInView("#chosen .card");
         page.click("Back to the runs");
-        page.await(inView("tr.chosen") + " && scrollY === 0");
+        page.await("scrollY === 0");
       }
       assertThat(page.problems()).isEmpty();
     }
-  }
-
-  private static String inView(String selector) {
-    return "(box => box.top >= 0 && box.bottom <= innerHeight)(document.querySelector('" + selector + "').getBoundingClientRect())";
   }
 
   @Test

@@ -45,16 +45,18 @@ const Checkpoints = () => html`<section id="checkpoints"><h2>Checkpoints</h2>
     rows=${data.checkpoints.map(checkpoint => [checkpoint.loop, moment(checkpoint.time), size(checkpoint.bytes),
       fixed(checkpoint.correlation, 3), checkpoint.best ? "best" : ""])} /></section>`;
 
-/** The newest event comes first, but consecutive lines that a job has printed stay in their order, because they may form a table. */
+/** The newest event comes first. Consecutive lines that a job has printed become one event, because they may form a table. */
 const newestFirst = events => {
-  const groups = [];
-  events.forEach((event, index) => event.kind === "output" && events[index - 1]?.kind === "output"
-    ? groups.at(-1).push(event) : groups.push([event]));
-  return groups.reverse().flat();
+  const joined = [];
+  for (const event of events) {
+    const continues = event.kind === "output" && joined.at(-1)?.kind === "output";
+    joined.push(continues ? { ...event, text: joined.pop().text + "\n" + event.text } : event);
+  }
+  return joined.reverse();
 };
 
 const Events = () => html`<section id="events"><h2>Events on the cluster</h2>
   <${Table} columns=${[{ name: "time (UTC)", plain: true }, { name: "event", plain: true }, { name: "cause" },
     { name: "details", wide: true, plain: true }]}
     rows=${newestFirst(data.events).map(event => [moment(event.time), event.kind.replaceAll("_", " "), event.cause.replaceAll("_", " "),
-      event.text])} /></section>`;
+      event.kind === "output" ? html`<pre>${event.text}</pre>` : event.text])} /></section>`;
