@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class FitCommandIT {
   private static final Pattern SUMMARY = Pattern.compile("Held-out R\u00b2 +(-?\\d+) ");
 
@@ -39,6 +38,7 @@ class FitCommandIT {
 
   /** With constant rates, a network would explain nothing. After 100 loops instead of 20, it explains 90 %. */
   @Test
+  @Tag("slow")
   void shouldExplainMostOfASessionThatItHasNotSeen() throws IOException {
     Path directory = temporary.resolve("first try");
     CommandRun run = CommandRun.of("quickstart", directory, "--recording", "-n", 20);
@@ -132,6 +132,7 @@ class FitCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldFitARecordingWithoutTrials() throws IOException {
     StringBuilder spikes = new StringBuilder("unit,time\n");
     SplittableRandom random = new SplittableRandom(1);
@@ -149,6 +150,7 @@ class FitCommandIT {
 
   /** Bursts of 10 ms need shorter rows than those of the recording, and the copied file says so. */
   @Test
+  @Tag("slow")
   void shouldFitWithACopyOfTheParametersThatItChoseForShortBursts() throws IOException {
     StringBuilder spikes = new StringBuilder("trial,unit,time\n");
     SplittableRandom random = new SplittableRandom(1);
@@ -198,6 +200,7 @@ class FitCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldFitActivityThatWasRecordedInBins() throws IOException {
     assertThat(fitImaging(bin -> bin).out())
         .contains("held out (4)", "4 trials of fold 1", "the denoised baseline explains").doesNotContain("NaN")
@@ -210,6 +213,7 @@ class FitCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldGiveTheAnswerOfAnEmbeddingInATerminal() throws IOException {
     Path network = temporary.resolve("network");
     String small = "Ncells = 100, L = 4, LX = 4, stim_off = 40 ms, sig = 0.5, X_bale = 0.5, X_bali = 0.5";
@@ -250,6 +254,7 @@ class FitCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayThatARecordingContainsOnlyNoise() throws IOException {
     assertThat(fitImaging(_ -> 1).out()).contains("too little signal");
     assertThat(Files.readAllLines(temporary.resolve("network/comparison-variance.csv"))).as("the report and Python read the difference")
@@ -268,6 +273,7 @@ class FitCommandIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldChooseTheSmallPenaltyIfSettingsRuleCouplingsOut() {
     Path session = temporary.resolve("session.h5");
     ExampleSession.write(session, "test");

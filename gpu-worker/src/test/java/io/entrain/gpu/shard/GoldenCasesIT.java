@@ -11,12 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares a device with the results of an independent program. */
-@Tag("slow")
 class GoldenCasesIT {
   private static final Path CASES = Path.of("../engine/src/test/resources/golden");
 
@@ -27,8 +27,14 @@ class GoldenCasesIT {
     }
   }
 
+  @Test
+  void shouldAgreeWithASmallCaseOfLearning() {
+    shouldAgreeWithTheCase(CASES.resolve("learn-every-20.h5"), Precision.FLOAT32);
+  }
+
   @ParameterizedTest
   @MethodSource("cases")
+  @Tag("slow")
   void shouldAgreeWithTheCase(Path file, Precision precision) {
     CaseReport report = CaseVerifier.verify(file, new VerifyOptions(precision, 1, 1, new TestBackend()));
     assertThat(report.passed()).as("%s", report).isTrue();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the tasks of a job survive other runs, and the faults of single nodes. */
+@Tag("slow")
 class BusyClusterIT {
   private static final int FOLDS = 4;
 
@@ -28,7 +29,6 @@ class BusyClusterIT {
   }
 
   @Test
-  @Tag("slow")
   void shouldDoTheSameWithManyTasks() throws IOException {
     crossValidate(3, false);
   }
@@ -89,7 +89,6 @@ class BusyClusterIT {
   }
 
   @Test
-  @Tag("slow")
   void shouldSaveASweepIfItsNodeAndItsProcessAreTerminatedTogether() throws IOException {
     try (ProcessCluster cluster = ProcessCluster.withPorts(folder, ProcessCluster.freePorts(1))) {
       NodeProcess node = cluster.prepareOn(cluster.root());

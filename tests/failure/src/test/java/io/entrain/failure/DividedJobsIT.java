@@ -14,17 +14,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests jobs whose sessions and trials three nodes share, while nodes and processes fail. */
-@Tag("slow")
 class DividedJobsIT {
   private static final int SESSIONS = 8;
   private static final String DESIGN = "-Dentrain.fit.design=min_subnetwork_neurons=10,max_test_trials=60";
   private static final List<String> FIT = List.of("fit", Laptop.RECORDING, "--seed", "3", "-n", "2");
   private static final String MANY_TRIALS = "3000";
   private static final Pattern CALIBRATION = Pattern.compile("calibrating \\((day\\d)\\) has started on (node\\d)");
+  private static final Pattern FOLD = Pattern.compile("fold\\S+ has started on node(\\d)");
 
   @TempDir
   Path folder;
@@ -35,8 +36,33 @@ class DividedJobsIT {
     return CALIBRATION.matcher(cluster.events(run)).results().map(found -> new Start(found.group(1), found.group(2))).toList();
   }
 
+  /** The process that gets the first fold is suspended until another node has one, or it could fit all of them. */
+  @Test
+  @ExtendWith(ThreeNodes.class)
+  @ResourceLock(ThreeNodes.ONE_CLUSTER)
+  void shouldCrossValidateOnTwoNodesAsInOneProcess(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    List<String> command = List.of("cross-validate", Laptop.RECORDING, "-n", "5", "--no-couplings");
+    String run = laptop.submit(command, "small-study", 0, "--nodes", "2");
+    List<Integer> busy = Patience.await("the first fold").until(() -> nodesWithFolds(cluster, run), nodes -> !nodes.isEmpty());
+    NodeProcess first = cluster.node(busy.getFirst());
+    first.signalJob("STOP");
+    Patience.await("a fold on another node").until(() -> nodesWithFolds(cluster, run).size() == 2);
+    first.signalJob("CONT");
+
+    assertThat(cluster.awaitState(run, "completed", "failed").path("state").asText()).as(cluster.events(run)).isEqualTo("completed");
+    laptop.run(command, "local");
+    assertThat(cluster.root().resolve("small-study/cross-validation.csv"))
+        .hasSameBinaryContentAs(folder.resolve("local/cross-validation.csv"));
+  }
+
+  private static List<Integer> nodesWithFolds(ProcessCluster cluster, String run) {
+    return FOLD.matcher(cluster.events(run)).results().map(found -> Integer.valueOf(found.group(1))).distinct().toList();
+  }
+
   @ParameterizedTest(name = "the leading node is killed: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void shouldFitAsInOneProcessAndRepeatNoFinishedSession(boolean leader) throws IOException {
     try (ProcessCluster cluster = ProcessCluster.of(folder.resolve("cluster"), 3, List.of(DESIGN))) {
       Laptop laptop = new Laptop(folder.resolve("laptop"), cluster);
@@ -67,6 +93,7 @@ class DividedJobsIT {
 
   @Test
   @ExtendWith(ThreeNodes.class)
+  @Tag("slow")
   void shouldPerturbAsInOneProcessAlthoughFurtherProcessesAreKilledAndHang(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     laptop.run(Laptop.FIT, "divided");
@@ -87,6 +114,7 @@ class DividedJobsIT {
 
   @Test
   @ExtendWith(ThreeNodes.class)
+  @Tag("slow")
   void shouldLeaveNoFilesOfTheTasksOfACancelledJob(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     laptop.run(Laptop.FIT, "cancelled");

@@ -24,9 +24,6 @@ class NodeLossIT {
   private static final int LOOPS = 40;
   private static final int ENDLESS = 100_000;
 
-  /** The tests of the regular check run one after the other, so that they need the same three nodes. */
-  private static final String ONE_CLUSTER = "one cluster";
-
   /** Cells with the most state, neurons that every node draws itself, and a history of spike traces instead of P. */
   private static final String MANY_FEATURES = "cell_model = glif5, LX = 6, wpX = 0.5, PCompute = small, X_bale = 1.6, X_bali = 1.3";
 
@@ -46,7 +43,7 @@ class NodeLossIT {
   }
 
   @Test
-  @ResourceLock(ONE_CLUSTER)
+  @ResourceLock(ThreeNodes.ONE_CLUSTER)
   void shouldRecoverFromTheLossOfAWorker(ProcessCluster cluster) throws IOException {
     assertRecoversFromTheLossOfAWorker(cluster);
   }
@@ -108,7 +105,7 @@ class NodeLossIT {
   }
 
   @Test
-  @ResourceLock(ONE_CLUSTER)
+  @ResourceLock(ThreeNodes.ONE_CLUSTER)
   void shouldRecoverFromTheLossOfTheLeadingNode(ProcessCluster cluster) throws IOException {
     cluster.init("data");
     String run = cluster.submit("data", LOOPS, 10);

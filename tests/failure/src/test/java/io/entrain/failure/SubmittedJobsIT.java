@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Tests fits, tests and perturbations that a client submits who cannot see the root. */
 @ExtendWith(ThreeNodes.class)
-@Tag("slow")
 class SubmittedJobsIT {
   /** The first checkpoint follows loop 10. */
   private static final int INTERRUPTED_LOOP = 12;
@@ -24,6 +24,18 @@ class SubmittedJobsIT {
   Path folder;
 
   @Test
+  @ResourceLock(ThreeNodes.ONE_CLUSTER)
+  void shouldGiveTheResultsOfALocalFit(ProcessCluster cluster) throws IOException {
+    Laptop laptop = new Laptop(folder, cluster);
+    List<String> fit = List.of("fit", Laptop.RECORDING, "--seed", "3", "-n", "5", "--no-couplings", "--format", "svg");
+    laptop.run(fit, "small-fit", "--submit", "--wait");
+    laptop.entrain("fetch", "small-fit");
+    laptop.run(fit, "local");
+    laptop.assertSameResults("small-fit", "local");
+  }
+
+  @Test
+  @Tag("slow")
   void shouldGiveTheResultsOfLocalCommandsAfterTheLossOfTheNodeOfAFit(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     String other = cluster.submitOn(1, 0, "other", ENDLESS); // takes the first node, so that the job gets another than in the next test
@@ -47,6 +59,7 @@ class SubmittedJobsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldCrossValidateAsOnTheLaptopAfterTheLossOfTheNode(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     String connect = "import entrain_client as entrain; cluster = entrain.connect(); ";
@@ -63,6 +76,7 @@ class SubmittedJobsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldDoTheSameFromPython(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     String connect = "import entrain_client as entrain\ncluster = entrain.connect()\n";
@@ -87,6 +101,7 @@ class SubmittedJobsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldContinueAFitAfterAPauseAStopAndTheLossOfTheLeadingNode(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     String run = laptop.submit(Laptop.FIT, "interrupted", 0);
@@ -105,6 +120,7 @@ class SubmittedJobsIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldRunTheNextJobInTheSameProcessWithTheResultsOfANewOne(ProcessCluster cluster) throws IOException {
     Laptop laptop = new Laptop(folder, cluster);
     laptop.run(Laptop.FIT, "reused");

@@ -18,6 +18,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * their logs are kept.
  */
 final class ThreeNodes implements ParameterResolver, AfterEachCallback {
+  /** The tests of the quick check hold this lock. They then run one after the other, and need only one cluster. */
+  static final String ONE_CLUSTER = "one cluster";
+
   private static final Namespace NAMESPACE = Namespace.create(ThreeNodes.class);
   private static final int COUNT = 3;
   private static final Path FOLDERS = Path.of("target", "nodes").toAbsolutePath();
