@@ -11,6 +11,11 @@
   <name>Entrain architecture tests</name>
   <description>Checks the dependencies between the packages of all modules, and the names of classes in the documents for developers.</description>
 
+  <properties>
+    <!-- Each JVM would read all classes again. -->
+    <unit-test.processes>1</unit-test.processes>
+  </properties>
+
   <dependencies>
     <!-- It uses all other modules. -->
     <dependency>

@@ -34,11 +34,14 @@ class HelpTest {
     assertThat(help.out().lines()).allMatch(line -> line.length() <= 100);
   }
 
-  @ParameterizedTest
-  @MethodSource("commands")
-  void shouldListEachCommandOnOneLine(String command) {
-    assertThat(CommandRun.succeed("help", "all").lines()).anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
-    assertThat(CommandRun.succeed("--help")).containsPattern("[ ]" + command + "\\b");
+  @Test
+  void shouldListEachCommandOnOneLine() {
+    String all = CommandRun.succeed("help", "all");
+    String overview = CommandRun.succeed("--help");
+    assertThat(commands()).isNotEmpty().allSatisfy(command -> {
+      assertThat(all.lines()).anyMatch(line -> line.matches("  " + command + " +[A-Z].*\\."));
+      assertThat(overview).containsPattern("[ ]" + command + "\\b");
+    });
   }
 
   @Test
