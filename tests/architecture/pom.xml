@@ -13,7 +13,8 @@
 
   <properties>
     <!-- Each JVM would read all classes again. -->
-    <unit-test.processes>1</unit-test.processes>
+    <integration-test.processes>1</integration-test.processes>
+    <integration-test.compiler>${fast-compiler}</integration-test.compiler>
   </properties>
 
   <dependencies>

@@ -94,7 +94,7 @@ final class LearningCases {
       Map.entry("inputs cues", "no new network gets them"),
       Map.entry("inputs none", "nothing tells the network the time, and training says so"),
       Map.entry("alm", "its recording is not a part of the sources; shouldEmbedARecording uses its parameters"),
-      Map.entry("connectome", "ConnectomeExampleTest trains it"),
+      Map.entry("connectome", "ConnectomeExampleIT trains it"),
       Map.entry("java", "it has no parameter file"),
       Map.entry("known-network", "it is a teacher for a recording"),
       Map.entry("neuropixels", "it only rewrites recordings"),

@@ -34,8 +34,8 @@ class DocumentedNamesTest {
   /** Names in the documents that only look like classes of the modules. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
-          "ArchitectureTest", "BigCrush", "EarlierFormatsTest", "FloatVector", "DoubleVector", "JsonSubTypes", "NullAway", "NullMarked",
-          "NumPy", "ReleaseVersionsTest", "SuppressWarnings", "TrainSpikingNet");
+          "BigCrush", "FloatVector", "DoubleVector", "JsonSubTypes", "NullAway", "NullMarked", "NumPy", "ReleaseVersionsTest",
+          "SuppressWarnings", "TrainSpikingNet");
 
   /** Returns the Java files of all modules below this directory of the module. */
   private static List<Path> sources(String directory) throws IOException {

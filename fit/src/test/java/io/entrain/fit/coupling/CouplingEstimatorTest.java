@@ -18,8 +18,6 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class CouplingEstimatorTest {
   private static final int NEURONS = 10;
@@ -61,10 +59,13 @@ final class CouplingEstimatorTest {
     assertThat(found.signs()[4]).isEqualTo(-1);
   }
 
+  @Test
+  void shouldFindFewCouplingsAmongManyNeurons() {
+    assertFindsOneInputOfEach(150);
+  }
+
   /** Each neuron of the second half has one input. In a regression on all neurons, the errors of the other couplings outweigh it. */
-  @ParameterizedTest
-  @ValueSource(ints = {150, 500})
-  void shouldFindFewCouplingsAmongManyNeurons(int half) {
+  static void assertFindsOneInputOfEach(int half) {
     PoissonNetwork network = new PoissonNetwork(2 * half);
     IntStream.range(0, half).forEach(from -> network.couplings[half + from][from] = 0.3);
     Couplings found = determined(estimate(network.trials(half / 10 + 45)));

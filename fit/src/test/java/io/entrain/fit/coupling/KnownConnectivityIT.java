@@ -105,4 +105,10 @@ class KnownConnectivityIT {
       assertThat(passed).as("%s", folds).isGreaterThanOrEqualTo(17);
     }
   }
+
+  @Test
+  @Tag("slow")
+  void shouldFindFewCouplingsAmongAThousandNeurons() {
+    CouplingEstimatorTest.assertFindsOneInputOfEach(500);
+  }
 }

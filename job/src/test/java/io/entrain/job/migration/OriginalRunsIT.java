@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Imports directories that TrainSpikingNet.jl wrote; the README in the resources describes them. */
-class OriginalRunsTest {
+class OriginalRunsIT {
   @TempDir
   Path folder;
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the planned memory with the memory that training allocates. */
-class MemoryPlanTest {
+class MemoryPlanIT {
   private static final long MEMORY = 1L << 26;
   private static final String PARAMETERS =
       "Ncells = 256, L = 12, K = 20, dt = 1 ms, refrac = 1 ms, stim_on = 10 ms, stim_off = 20 ms, "

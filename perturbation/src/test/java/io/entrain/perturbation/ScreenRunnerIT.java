@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Screens small networks: 50 excitatory and 50 inhibitory neurons, 200 ms after the stimulus. */
-class ScreenRunnerTest {
+class ScreenRunnerIT {
   /** Excitatory neurons fire by themselves, and have no inputs. Each inhibitory one has two of them as its only inputs. */
   private static final String TWO_INPUTS =
       "K = 0, sig = 0.05, X_bale = 1.5, X_bali = 0.5, Lexc = 2, Linh = 0, wpee = 0, wpie = 15, tau_plas = 20 ms\n";

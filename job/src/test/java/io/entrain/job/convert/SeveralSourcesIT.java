@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sources that differ in their options, contradict each other, or are blocks or copies of each other. */
-class SeveralSourcesTest {
+class SeveralSourcesIT {
   private static final int TRIALS = 12;
 
   private final Path folder;
@@ -45,7 +45,7 @@ class SeveralSourcesTest {
   private final ConvertOptions options = ConvertOptions.defaults().by("side").window(0, 0.4).smooth("none");
   private final double[] ratesHz;
 
-  SeveralSourcesTest(@TempDir Path folder) {
+  SeveralSourcesIT(@TempDir Path folder) {
     this.folder = folder;
     target = folder.resolve("study.h5");
     data = new SyntheticSessions(folder);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the network of {@code examples/connectome}, whose synapses and cell types are listed in files. */
-class ConnectomeExampleTest {
+class ConnectomeExampleIT {
   private static final Path EXAMPLE = Path.of("../examples/connectome");
   private static final String EXCITATORY = "type == \"pyramidal\"";
 

@@ -16,7 +16,7 @@ import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class StimulationEffectTest {
+class StimulationEffectIT {
   private static final int NEURONS = 60;
   private static final int FOLDS = 5;
   private static final double PERIOD_MS = 1000;

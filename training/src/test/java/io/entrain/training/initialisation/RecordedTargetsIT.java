@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Training with recorded activity as targets. */
-class RecordedTargetsTest {
+class RecordedTargetsIT {
   private static final int ROWS = 20;
   private static final Activity RATES = new Activity.Rates(new Sigma.Given(0.3), true);
 

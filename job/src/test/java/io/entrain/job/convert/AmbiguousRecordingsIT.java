@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings as laboratories store them, which must give the right units and rates, or a refusal that names the remedy. */
-class AmbiguousRecordingsTest {
+class AmbiguousRecordingsIT {
   private static final int TRIALS = 60;
 
   /** Six units that fire at 15 Hz. */
@@ -40,7 +40,7 @@ class AmbiguousRecordingsTest {
   private final SyntheticSessions data;
   private final ConvertOptions options;
 
-  AmbiguousRecordingsTest(@TempDir Path folder) {
+  AmbiguousRecordingsIT(@TempDir Path folder) {
     this.folder = folder;
     data = new SyntheticSessions(folder);
     options = ConvertOptions.defaults().trials(data.table("trials", "start_time,stop_time,side", SyntheticSessions.trials(TRIALS, "left")));
@@ -87,7 +87,7 @@ class AmbiguousRecordingsTest {
   @Test
   void shouldDoTheSameWithArrays() {
     Path file = folder.resolve("spikes.h5");
-    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsTest::time).toArray())
+    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsIT::time).toArray())
         .ints("spike_clusters", SPIKES.stream().mapToInt(spike -> unit(spike) % 2).toArray())
         .ints("spike_tetrodes", SPIKES.stream().mapToInt(spike -> unit(spike) / 2).toArray()).write(file);
     assertSixUnits(file);
@@ -157,7 +157,7 @@ class AmbiguousRecordingsTest {
   @Test
   void shouldAskIfEachUnitHasItsOwnSharesOfTheValuesOfAColumn() {
     List<String> spikes = SPIKES.stream().filter(spike -> unit(spike) % 2 == 0 || spike.hashCode() % 3 == 0)
-        .sorted(Comparator.comparingDouble(AmbiguousRecordingsTest::time))
+        .sorted(Comparator.comparingDouble(AmbiguousRecordingsIT::time))
         .map(spike -> (unit(spike) < 3 ? "left," : "right,") + unit(spike) % 3 + "," + time(spike)).toList();
     assertThatThrownBy(() -> convert(data.table("spikes", "array,unit,time", spikes))).hasMessageContaining(" array,unit gives 6 units");
   }
@@ -282,7 +282,7 @@ class AmbiguousRecordingsTest {
   @Test
   void shouldAskAboutAnyArrayThatDividesTheUnits() {
     Path file = folder.resolve("spikes.h5");
-    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsTest::time).toArray())
+    new Hdf5Writer(FileHeader.current("")).doubles("spike_times", SPIKES.stream().mapToDouble(AmbiguousRecordingsIT::time).toArray())
         .ints("spike_clusters", SPIKES.stream().mapToInt(spike -> unit(spike) % 3).toArray())
         .texts("region", SPIKES.stream().map(spike -> unit(spike) < 3 ? "V1" : "V2").toList()).write(file);
     assertThatThrownBy(() -> convert(file)).hasMessageContaining(" region,spike_clusters gives 6 units");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Keeps the knowledge of what earlier releases have stored in one package, and code for their programs out of all. */
 @AnalyzeClasses(packages = "io.entrain", importOptions = ImportOption.DoNotIncludeTests.class)
-final class EarlierFormatsTest {
+final class EarlierFormatsIT {
   private static final String UPGRADE = "io.entrain.config.upgrade";
   private static final Path ROOT = Path.of("../..");
 
@@ -48,7 +48,7 @@ final class EarlierFormatsTest {
   @ArchTest
   static final ArchRule shouldHaveNoDeprecatedClass = noClasses().should().beAnnotatedWith(Deprecated.class);
 
-  private EarlierFormatsTest() {}
+  private EarlierFormatsIT() {}
 
   /** Code that tells forms apart has to say which release wrote which, and the sources of the Python client are searched, too. */
   @ArchTest

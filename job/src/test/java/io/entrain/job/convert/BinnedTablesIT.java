@@ -34,14 +34,14 @@ import us.hebi.matlab.mat.format.Mat5;
 import us.hebi.matlab.mat.types.Matrix;
 
 /** Where a table does not say what its rows and values are, a message names the option that does. */
-class BinnedTablesTest {
+class BinnedTablesIT {
   private static final KnownBins TRUTH = new KnownBins(1);
 
   private final Path folder;
   private final SyntheticSessions data;
   private final ConvertOptions options = KnownBins.options();
 
-  BinnedTablesTest(@TempDir Path folder) {
+  BinnedTablesIT(@TempDir Path folder) {
     this.folder = folder;
     data = new SyntheticSessions(folder);
   }
@@ -76,12 +76,12 @@ class BinnedTablesTest {
   @ParameterizedTest
   @ValueSource(strings = {"amplitude", "xyz"})
   void shouldKeepSpikesWithRoundedTimesAndAMeasure(String measure) {
-    TRUTH.assertRates(convert(spikes("trial,side,neuron,time," + measure, BinnedTablesTest::key)), measure);
+    TRUTH.assertRates(convert(spikes("trial,side,neuron,time," + measure, BinnedTablesIT::key)), measure);
   }
 
   @Test
   void shouldAskAboutSpikesWithAMeasureThatIsCalledLikeActivity() {
-    Path file = spikes("trial,side,neuron,time,rate", BinnedTablesTest::key);
+    Path file = spikes("trial,side,neuron,time,rate", BinnedTablesIT::key);
 
     assertThatThrownBy(() -> convert(file)).hasMessageContaining("--dataset time gives 8 units, 30 trials");
     options.dataset("time");
@@ -116,7 +116,7 @@ class BinnedTablesTest {
 
   @Test
   void shouldNotIgnoreAnOptionOfBinnedActivity() {
-    Path file = spikes("trial,side,neuron,time,amplitude", BinnedTablesTest::key);
+    Path file = spikes("trial,side,neuron,time,amplitude", BinnedTablesIT::key);
     options.values("counts");
     assertThatThrownBy(() -> convert(file)).hasMessageContainingAll("applies to binned activity", "leave the option out");
   }

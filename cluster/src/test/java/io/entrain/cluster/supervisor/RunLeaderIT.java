@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random sequences of messages. {@code -Dentrain.seeds=1-1000000} runs a million of them. */
-class RunLeaderTest {
+class RunLeaderIT {
   private static final String SEEDS = "1-10000";
   private static final RetryPolicy RETRIES =
       new RetryPolicy(Duration.ofMillis(10), 2, Duration.ofMillis(100), Duration.ofSeconds(1), 0.1, 3);

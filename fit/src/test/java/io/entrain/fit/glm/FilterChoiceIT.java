@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two units at about 30 Hz follow a signal with opposite signs, in consecutive trials of 1 s with bins of 20 ms. */
-class FilterChoiceTest {
+class FilterChoiceIT {
   private static final int TRIALS = 60;
   private static final int HELD_OUT = 15;
   private static final int STEPS = 200;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
  * Simulates {@link FairOrder}, the directory of nodes and the {@link JobWorkers} of each job together, while jobs of several owners arrive
  * and nodes are lost. Messages between two parties keep their order, but those of different parties cross at random.
  */
-class TaskSchedulingTest {
+class TaskSchedulingIT {
   private static final int NODES = 64;
   private static final int TASKS = 1000;
   private static final List<String> OWNERS = List.of("a", "a", "a", "b", "c", "d");

@@ -63,7 +63,7 @@ import java.util.stream.Stream;
 
 /** The allowed dependencies of all packages. Their order is that of the table in docs/development/code-tour.md. */
 @AnalyzeClasses(packages = "io.entrain", importOptions = ImportOption.DoNotIncludeTests.class)
-final class ArchitectureTest {
+final class ArchitectureIT {
   /** Packages of the module engine. */
   private static final String[] SIMULATOR = {
     "io.entrain.engine.linalg", "io.entrain.random", "io.entrain.network", "io.entrain.input", "io.entrain.engine.synapse",
@@ -265,7 +265,7 @@ final class ArchitectureTest {
           .and().resideOutsideOfPackage("io.entrain.job.migration").and().haveNameNotMatching(".*\\.(RecordedUnits|ControlSets)")
           .should().accessTargetWhere(member(PopulationConfig.class, "neurons").or(member(NeuronRole.class, "isHidden")));
 
-  private ArchitectureTest() {}
+  private ArchitectureIT() {}
 
   private static DescribedPredicate<JavaAccess<?>> member(Class<?> owner, String names) {
     return DescribedPredicate.describe(

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RewireJobTest {
+class RewireJobIT {
   private static final JobContext CONTEXT = JobContext.local(1, JobListener.NONE);
 
   @TempDir

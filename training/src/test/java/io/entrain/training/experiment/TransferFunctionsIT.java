@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TransferFunctionsTest {
+class TransferFunctionsIT {
   private static final String UNCONNECTED = "seed = 1, K = 0, L = 1, sig = 0.65, dt = 0.5 ms, refrac = dt, Ncells = 400, ";
   private static final String VARIED =
       "cell_model = glif3, thresh { distribution = uniform, min = 0.6, max = 1.6 }, sig { distribution = uniform, min = 0.4, max = 0.9 }";

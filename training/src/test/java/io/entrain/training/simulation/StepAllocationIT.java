@@ -24,12 +24,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The threads of a training loop must allocate no memory between the first and the last step. */
-class StepAllocationTest {
+class StepAllocationIT {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /**
@@ -79,15 +81,25 @@ class StepAllocationTest {
     return allocation.bytes().get();
   }
 
-  /** Trains in a new process: in one that has run many other tests, the kernels can stay slow. */
+  @Test
+  void shouldBeZero() throws IOException, InterruptedException {
+    assertAllocatesNothing("vector", "");
+  }
+
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {"scalar|''", "vector|''", "vector|FloatPrecision = float64, PPrecision = float32"})
-  void shouldBeZero(String kernels, String more) throws IOException, InterruptedException {
+  @CsvSource(delimiter = '|', value = {"scalar|''", "vector|FloatPrecision = float64, PPrecision = float32"})
+  @Tag("slow")
+  void shouldBeZeroWithOtherKernels(String kernels, String more) throws IOException, InterruptedException {
+    assertAllocatesNothing(kernels, more);
+  }
+
+  /** Trains in a new process: in one that has run many other tests, the kernels can stay slow. */
+  private void assertAllocatesNothing(String kernels, String more) throws IOException, InterruptedException {
     Process training =
         new ProcessBuilder(
             ProcessHandle.current().info().command().orElseThrow(), "@" + OPTIONS, "-XX:+UseParallelGC",
             "-D" + VectorSupport.KERNELS_PROPERTY + "=" + kernels, "-cp", System.getProperty("java.class.path"),
-            StepAllocationTest.class.getName(), directory.toString(), "sig = 0.2\n" + more)
+            StepAllocationIT.class.getName(), directory.toString(), "sig = 0.2\n" + more)
             .redirectError(ProcessBuilder.Redirect.DISCARD).start();
     String bytes = new String(training.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(training.waitFor()).isZero();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests perturbations of small networks: 50 excitatory and 50 inhibitory neurons, 200 ms after the stimulus. */
-class PerturbationRunnerTest {
+class PerturbationRunnerIT {
   /** Excitatory neurons fire regularly, and are the only inputs of inhibitory ones, which are silent without them. */
   private static final String FEED_FORWARD =
       "K = 0, sig = 0, X_bale = 1.5, X_bali = 0.5, Lexc = 8, Linh = 0, wpee = 0, wpie = 5, tau_plas = 20 ms\n";
