@@ -16,11 +16,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two people submit, train, fetch, cancel and remove directories of the same name in a random order. Their networks differ in the seed, so
@@ -46,9 +46,18 @@ class TwoOwnersIT {
         name, directory, LearningCurveFile.read(reference).stream().map(loop -> HexFormat.of().toHexDigits(loop.digest())).toList());
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2})
-  void shouldLoseNoCheckpointAndMixNoResults(long seed) throws IOException {
+  @Test
+  void shouldLoseNoCheckpointAndMixNoResults() throws IOException {
+    actAtRandom(1);
+  }
+
+  @Test
+  @Tag("slow")
+  void shouldDoSoInAnotherOrder() throws IOException {
+    actAtRandom(2);
+  }
+
+  private void actAtRandom(long seed) throws IOException {
     Random random = new Random(seed);
     List<Owner> owners = List.of(owner("anna", 1), owner("ben", 2));
     try (LabNode node = new LabNode(Files.createDirectory(folder.resolve("host")))) {

@@ -69,6 +69,7 @@ class ArchiveWithJavaIT {
 
   /** Akka loads classes by their names, so its libraries are starting points, too. */
   @Test
+  @Tag("slow")
   void shouldHaveEveryModuleOfJavaThatTheLibrariesUse() throws IOException, InterruptedException {
     List<String> jars;
     try (Stream<Path> files = Files.list(Path.of("target/lib").toAbsolutePath())) {

@@ -37,6 +37,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ class PooledFitIT {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTheTimesOfLightOfEachSessionAndGiveItsOwnEffect() {
     Path stimulations = data.table("light", "name,trials,units,from,to", List.of("light,side == 'on',id < 3,laser,laser+200ms"));
     ConversionResult study =
