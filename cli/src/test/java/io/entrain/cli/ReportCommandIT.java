@@ -2,6 +2,7 @@ package io.entrain.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.entrain.job.fit.LivePage;
 import io.entrain.result.Words;
 import io.entrain.result.report.PageServer;
 import io.entrain.training.metrics.TestResultsFile;
@@ -121,7 +122,7 @@ class ReportCommandIT {
 
   @Test
   void shouldFollowANetworkThatIsTrained() throws IOException, InterruptedException {
-    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+    try (PageServer server = LivePage.serve(directory, 0); Browser page = browser().open(server.link(), "loops of training")) {
       assertThat(page.evaluate("data.curve.loops")).isEqualTo("4");
       run("train", directory, "-n", 3, "-r", "latest");
       page.await("data.curve.loops === 7");
@@ -133,7 +134,7 @@ class ReportCommandIT {
 
   @Test
   void shouldBeginAnewWhenTrainingDoes() throws IOException, InterruptedException {
-    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+    try (PageServer server = LivePage.serve(directory, 0); Browser page = browser().open(server.link(), "loops of training")) {
       run("train", directory, "-n", 2);
       page.await("data.curve.loops === 2");
       assertThat(page.evaluate("data.curve.loop_s.x.join()")).isEqualTo("1,2");
@@ -142,7 +143,7 @@ class ReportCommandIT {
 
   @Test
   void shouldShowNothingWithoutTheToken() throws IOException, InterruptedException {
-    try (PageServer server = PageServer.start(directory, 0, "Entrain");
+    try (PageServer server = LivePage.serve(directory, 0);
         Browser page =
             browser().open(
                 server.link().toString().replaceAll("#.*", "#wrong"),
@@ -207,7 +208,7 @@ class ReportCommandIT {
 
   @Test
   void shouldShowANewPerturbationWithoutAReload() throws IOException, InterruptedException {
-    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+    try (PageServer server = LivePage.serve(directory, 0); Browser page = browser().open(server.link(), "loops of training")) {
       for (String neurons : List.of("1:4", "5:8")) {
         run("perturb", directory, "--silence", neurons, "-n", 2, "--no-plot");
         page.await("[...document.querySelectorAll('.result')].some(result => result.innerText.includes('silence " + neurons + "'))");
@@ -221,7 +222,7 @@ class ReportCommandIT {
     Path table = Files.writeString(directory.resolve("dose.csv"), "drive\n9:12: 0.1\n9:12: 0.2\n");
     String shown =
         "[...document.querySelectorAll('.result')].some(result => result.innerText.includes('%s') && result.querySelector('svg'))";
-    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+    try (PageServer server = LivePage.serve(directory, 0); Browser page = browser().open(server.link(), "loops of training")) {
       run("perturb", directory, "--perturbations", table, "-n", 2, "--no-plot");
       page.await(shown.formatted("drive 9:12: 0.2"));
       run("perturb", directory, "--drive", "9:12: 2", "--each", "--no-plot");
@@ -234,7 +235,7 @@ class ReportCommandIT {
   void shouldShowWhatHasChangedWhileItsTabWasHidden() throws IOException, InterruptedException {
     String hidden = "Object.defineProperty(document, 'hidden', { value: %s, configurable: true });"
         + "document.dispatchEvent(new Event('visibilitychange'))";
-    try (PageServer server = PageServer.start(directory, 0, "Entrain"); Browser page = browser().open(server.link(), "loops of training")) {
+    try (PageServer server = LivePage.serve(directory, 0); Browser page = browser().open(server.link(), "loops of training")) {
       page.evaluate(hidden.formatted(true));
       run("test", directory, "-n", 5, "--no-plot");
       page.evaluate(hidden.formatted(false));

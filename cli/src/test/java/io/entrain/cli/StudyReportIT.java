@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.cli.output.Screen;
 import io.entrain.files.Directories;
 import io.entrain.files.Json;
+import io.entrain.job.fit.LivePage;
 import io.entrain.result.provenance.Provenance;
 import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.result.provenance.Release;
+import io.entrain.result.report.PageServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +113,18 @@ class StudyReportIT {
       result.path("warnings").forEach(warning -> assertThat(shown).contains(Screen.withFlags(warning.path("message").asText())));
       document.findValues("panels").forEach(panels -> assertThat(shown).contains(panels.path(0).path("title").asText()));
       assertThat(page.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldServeACrossValidationAndFollowIt() throws IOException, InterruptedException {
+    Path copy = copyOfStudy("served");
+    try (PageServer server = LivePage.serve(copy, 0);
+        Browser page = new Browser(Files.createTempDirectory(folder, "browser")).open(server.link(), "2 of 2 fits are complete")) {
+      CommandRun.succeed("perturb", copy, "--silence", "30%", "-n", 2, "--no-plot");
+      page.awaitText("silence 30%");
+      Files.delete(copy.resolve("fold1-seed1/fit.json"));
+      page.awaitText("1 of 2 fits are complete");
     }
   }
 

@@ -292,14 +292,14 @@ final class ArchitectureIT {
     }
   }
 
-  /** The page server only shows files, and the sources are a part of a request. */
+  /** The sources are a part of a request. */
   private static DescribedPredicate<JavaAccess<?>> computation() {
     DescribedPredicate<JavaClass> input = belongToAnyOf(
         Path.class, Entrain.class, ExperimentDirectory.class, Experiment.class, LocalExperiment.class, SpikeTrains.class, Hdf5File.class);
     return DescribedPredicate.describe(
         "code below the jobs is given a file, a network or a recording",
         access -> resideInAnyPackage(BELOW_JOBS).test(access.getTargetOwner())
-            && !belongToAnyOf(PageServer.class, InitSources.class).test(access.getTargetOwner())
+            && !belongToAnyOf(InitSources.class).test(access.getTargetOwner())
             && access.getTarget() instanceof CodeUnitAccessTarget target
             && (input.test(target.getOwner()) || target.getRawParameterTypes().stream().anyMatch(input)));
   }

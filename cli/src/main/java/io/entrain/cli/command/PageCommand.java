@@ -2,8 +2,8 @@ package io.entrain.cli.command;
 
 import io.entrain.cli.option.BaseCommand;
 import io.entrain.cli.output.ExitCode;
+import io.entrain.job.fit.LivePage;
 import io.entrain.request.OptionConverters;
-import io.entrain.result.provenance.Release;
 import io.entrain.result.report.PageServer;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +34,7 @@ public final class PageCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (PageServer page = PageServer.start(directory, port, Release.title())) {
+    try (PageServer page = LivePage.serve(directory, port)) {
       out().println(page.link());
       out().flush();
       new CountDownLatch(1).await();

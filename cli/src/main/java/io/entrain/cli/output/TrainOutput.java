@@ -5,7 +5,7 @@ import io.entrain.engine.simulation.Backend;
 import io.entrain.files.SafeText;
 import io.entrain.job.JobEvent;
 import io.entrain.job.TrainJob;
-import io.entrain.result.provenance.Release;
+import io.entrain.job.fit.LivePage;
 import io.entrain.result.report.PageServer;
 import io.entrain.training.LoopSummary;
 import io.entrain.training.LoopView;
@@ -35,7 +35,7 @@ public class TrainOutput extends JobConsole {
 
   /** Shows the progress and the results in a browser until this object is closed. */
   public final void servePage(Path directory) {
-    page = PageServer.start(directory, 0, Release.title());
+    page = LivePage.serve(directory, 0);
     screen.notice("page: " + page.link());
   }
 

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.entrain.files.DataFileException;
 import io.entrain.perturbation.BatchFolder;
 import io.entrain.perturbation.PerturbationResultsFile;
+import io.entrain.result.provenance.ProvenanceFile;
 import io.entrain.training.LearningCurveFile;
 import io.entrain.training.LoopSummary;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +36,8 @@ final class DirectoryEvents {
 
   /** A comment is sent after so many intervals without an event. It fails if the browser has gone. */
   private static final int QUIET = 20;
+
+  private static final Pattern FIT = Pattern.compile("fold\\d+-seed.+");
 
   private final Path directory;
   private final OutputStream out;
@@ -108,19 +113,24 @@ final class DirectoryEvents {
     out.flush();
   }
 
-  /** When the files with results were changed, except those that change with every loop. */
+  /** When the files with results were changed, also in the fits of a cross-validation, except those that change with every loop. */
   private Map<Path, FileTime> files() {
     Map<Path, FileTime> times = new HashMap<>();
     Path perturbations = directory.resolve(PerturbationResultsFile.FOLDER);
-    for (Path folder : List.of(directory, perturbations, BatchFolder.SCANS.in(directory), BatchFolder.SCREENS.in(directory))) {
-      try (Stream<Path> files = Files.list(folder)) {
-        files.filter(file -> ReportData.shows(directory.relativize(file).toString()))
-            .forEach(file -> times.put(file, Objects.requireNonNullElse(time(file), FileTime.fromMillis(0))));
-      } catch (IOException _) {
-        // The folder may not exist yet, or be replaced at this moment.
-      }
-    }
+    Stream<Path> own = Stream.of(directory, perturbations, BatchFolder.SCANS.in(directory), BatchFolder.SCREENS.in(directory))
+        .flatMap(folder -> list(folder).stream()).filter(file -> ReportData.shows(directory.relativize(file).toString()));
+    Stream<Path> ofFits = list(directory).stream().filter(fit -> FIT.matcher(String.valueOf(fit.getFileName())).matches())
+        .map(fit -> fit.resolve(ProvenanceFile.FIT_SUMMARY));
+    Stream.concat(own, ofFits).forEach(file -> times.put(file, Objects.requireNonNullElse(time(file), FileTime.fromMillis(0))));
     return times;
+  }
+
+  private static List<Path> list(Path folder) {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
+    } catch (IOException | UncheckedIOException _) {
+      return List.of(); // The folder may not exist yet, or be replaced at this moment.
+    }
   }
 
   private static @Nullable FileTime time(Path file) {

@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +29,14 @@ public final class PageServer implements AutoCloseable {
   private static final int TOKEN_BYTES = 16;
 
   private final Path directory;
-  private final ReportData data;
+  private final Supplier<String> data;
   private final String token;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("entrain-page").factory());
 
-  private PageServer(Path directory, String program, HttpServer server) {
+  private PageServer(Path directory, Supplier<String> data, HttpServer server) {
     this.directory = directory;
-    data = new ReportData(program);
+    this.data = data;
     this.server = server;
     byte[] random = new byte[TOKEN_BYTES];
     new SecureRandom().nextBytes(random);
@@ -47,13 +49,13 @@ public final class PageServer implements AutoCloseable {
    * Starts to serve the page.
    *
    * @param port 0: any free port
-   * @param program name and version of this program
+   * @param data reads the directory with {@link ReportData}. The page shows the message of any exception
    * @throws ConfigException if the port cannot be used
    */
-  public static PageServer start(Path directory, int port, String program) {
+  public static PageServer start(Path directory, int port, Supplier<String> data) {
     try {
       PageServer page =
-          new PageServer(directory, program, HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0));
+          new PageServer(directory, data, HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0));
       page.server.start();
       return page;
     } catch (IOException e) {
@@ -75,14 +77,21 @@ public final class PageServer implements AutoCloseable {
           } else if (exchange.getRequestURI().getPath().equals("/stream")) {
             stream(exchange);
           } else {
-            send(exchange, 200, "application/json", data.text(directory));
+            sendData(exchange);
           }
         }
         default -> send(exchange, 404, "text/plain", "there is no such page");
       }
-    } catch (RuntimeException e) {
-      LOG.debug("the page cannot be shown", e);
-      send(exchange, 500, "text/plain", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Without an answer, the page would say that this program has ended. */
+  private void sendData(HttpExchange exchange) throws IOException {
+    try {
+      send(exchange, 200, "application/json", data.get());
+    } catch (RuntimeException | OutOfMemoryError e) {
+      LOG.debug("the results cannot be read", e);
+      send(exchange, 500, "text/plain", "The results cannot be read: " + Objects.requireNonNullElse(e.getMessage(), e));
     }
   }
 

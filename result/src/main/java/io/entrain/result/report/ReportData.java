@@ -70,7 +70,9 @@ public final class ReportData {
   /** Files whose changes the page follows. Those that change with every loop are missing here. */
   private static final Pattern SHOWN =
       Pattern.compile(
-          "entrain\\.conf|test\\.h5|outputs\\.h5|task\\.json|run\\.json|fit\\.json|ckpt.*\\.json|" + Pattern.quote(ComparedRates.FILE) + "|"
+          "entrain\\.conf|test\\.h5|outputs\\.h5|task\\.json|run\\.json|fit\\.json|ckpt.*\\.json|cross-validation.*\\.(csv|json)|"
+              + Pattern.quote(ResultFiles.HELD_OUT_TRIALS) + "|.+" + Pattern.quote(FoldTables.EFFECTS_SUFFIX) + "|"
+              + Pattern.quote(ComparedRates.FILE) + "|"
               + Pattern.quote(StoredResults.COMPARISON) + "|" + Pattern.quote(ResultInputs.COMPARISON_FILE) + "|"
               + Pattern.quote(ShardTimesFile.NAME) + "|" + PerturbationResultsFile.FOLDER + ".+(\\.json|"
               + Pattern.quote(PerturbationResultsFile.VERDICTS_SUFFIX) + ")|(" + ResultFiles.SCANS + "|" + ResultFiles.SCREENS
@@ -94,7 +96,7 @@ public final class ReportData {
   }
 
   /**
-   * The data of the page, as JSON.
+   * The data of the page of a network, as JSON.
    *
    * @throws io.entrain.config.ConfigException if the directory has no valid {@code entrain.conf}
    */

@@ -202,5 +202,5 @@ const Directory = () => {
       return data.curve?.loops ?? 0;
     }, results.receive, () => setProblem(""), failed);
   }, []);
-  return html`<${Problem} text=${problem} /><${Results} problem=${problem} />`;
+  return html`<div class="refusal"><${Problem} text=${withFlags(problem)} /></div><${Results} problem=${problem} />`;
 };
