@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 
 /** A page in a browser without a window. */
@@ -38,6 +39,14 @@ final class Browser implements AutoCloseable {
   /** Makes the window as wide as the screen of a phone. */
   Browser phone() {
     process.resize(360, 780, true);
+    return this;
+  }
+
+  /** Switches the system between a light and a dark colour scheme. Only Chromium can. */
+  Browser dark(boolean dark) {
+    Map<String, String> scheme = Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light");
+    process.send("Emulation.setEmulatedMedia", Map.of("features", List.of(scheme)));
+    await("matchMedia('(prefers-color-scheme: dark)').matches === " + dark);
     return this;
   }
 

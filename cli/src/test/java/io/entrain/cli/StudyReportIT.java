@@ -84,6 +84,8 @@ class StudyReportIT {
           .containsSubsequence("Networks minus denoised baseline", "noise-corrected", "0 of 2", "not possible in 2");
       assertThat(printed).containsPattern("(?m)^2 .* not possible$").doesNotContain("not passed");
       assertThat(text(page, "areas")).contains(HOSTILE);
+      assertThat(page.count("#effects table:not(details *)")).isEqualTo(1);
+      page.evaluate("document.getElementById('each-fit').open = true");
       assertThat(text(page, "effects")).contains(HOSTILE, "not determined by this recording", "(2 of 2)");
       assertThat(text(page, "methods")).contains("16 leaky", "mean responses only", "2-fold").doesNotContain("lasso", "variability");
       assertThat(page.count("img")).isZero();

@@ -116,8 +116,8 @@ final class TaskDocument {
     }
     int batches = Math.max(record.losses().length, record.controlLosses().length);
     List<Series> losses = List.of(
-        curve("error of the teacher", Colours.DARK_GREY, record.losses()),
-        curve("error without recurrence", Colours.PALE_GREY, record.controlLosses()));
+        curve("error of the teacher", Colours.BLACK, record.losses()),
+        curve("error without recurrence", Colours.DARK_GREY, record.controlLosses()));
     panels.add(Panel.fromZero("", Axis.of("batch", 0, batches).withWholeTicks(), "error / variance", losses));
     return Figure.of(
         ResultFiles.TASK_FIGURE, "Outputs of single trials, and the training", "seed " + summary.settings().seed(),

@@ -11,8 +11,12 @@ const ResultTable = ({ table: { title, header, rows, text } }) => html`
       column === toned && tone !== "plain" ? html`<b class=${"verdict " + (VERDICT_OF_TONE[tone] ?? "")}>${cell}</b>` : cell))} />`}
   ${text.map(sentences => html`<p class="soft">${withFlags(sentences)}</p>`)}`;
 
-/** Black takes the color of the text, so that it is also seen on a dark page. */
-const ink = series => series.colour === "#000000" ? "currentColor" : series.colour;
+/** The colors of series are made for white paper. On a dark page, greys and pale tints are mirrored, and dark colors are lighter. */
+const ink = ({ colour }) => {
+  const parts = colour.match(/\w\w/g).map(part => parseInt(part, 16));
+  const mirrored = new Set(parts).size === 1 || Math.min(...parts) > 0xb0;
+  return `light-dark(${colour}, oklch(from ${colour} ${mirrored ? "min(.95, 1.28 - l)" : "max(.72, l)"} c h))`;
+};
 
 /** The color of a value from -1 to 1: blue below 0 and red above, and the stronger the further from 0. */
 const signed = share => `color-mix(in srgb, ${share < 0 ? "#2166ac" : "#b2182b"} ${100 * Math.sqrt(Math.min(1, Math.abs(share)))}%, #d8d8d8)`;
@@ -22,20 +26,30 @@ const DrawnSeries = ({ series, x, y, box }) => {
   const { kind } = series;
   const known = values => values.flatMap((value, i) => value == null || series.x[i] == null ? [] : [[x(series.x[i]), y(value)]]);
   const line = series.y.map((value, i) => value == null ? "" : `${series.y[i - 1] == null ? "M" : "L"}${x(series.x[i])} ${y(value)}`);
-  const stroke = { fill: "none", stroke: ink(series), "stroke-width": 2 * series.width_pt };
+  const stroke = { fill: "none", stroke: "currentColor", "stroke-width": 2 * series.width_pt };
   const cell = { width: box.width / series.cells[0]?.length, height: box.height / series.cells.length };
-  return html`<g>
-    <polygon points=${[...known(series.lower), ...known(series.upper).reverse()].join(" ")} fill=${ink(series)}
+  return html`<g style=${{ color: ink(series) }}>
+    <polygon points=${[...known(series.lower), ...known(series.upper).reverse()].join(" ")} fill="currentColor"
       opacity=${kind === "band" ? 1 : .22} />
     ${kind.includes("line") && html`<path d=${line.join("")} ...${stroke} stroke-dasharray=${kind === "dashed_line" ? "4 3" : null} />`}
-    ${kind.includes("points") && known(series.y).map(([cx, cy]) => html`<circle cx=${cx} cy=${cy} r="2.5" fill=${ink(series)} />`)}
+    ${kind.includes("points") && known(series.y).map(([cx, cy]) => html`<circle cx=${cx} cy=${cy} r="2.5" fill="currentColor" />`)}
     ${kind === "marks" && series.x.map(at => html`<path d=${`M${x(at)} ${box.y}v${box.height}`} ...${stroke} stroke-dasharray="4 3" />`)}
-    ${kind === "span" && html`<rect ...${box} x=${x(series.x[0])} width=${x(series.x[1]) - x(series.x[0])} fill="#888" opacity=".15" />`}
+    ${kind === "span" && html`<rect ...${box} x=${x(series.x[0])} width=${x(series.x[1]) - x(series.x[0])} fill="#888" opacity=".2" />`}
     ${series.cells.map((row, i) => row.map((share, j) => share != null && html`
       <rect ...${cell} x=${box.x + j * cell.width} y=${box.y + i * cell.height} fill=${kind === "signed_map" ? signed(share) : `rgb(${heat(share)})`} />`))}</g>`;
 };
 
-const legendInk = series => series.kind === "signed_map" ? `linear-gradient(to right, ${[-1, 0, 1].map(signed)})` : ink(series);
+/** A sample of a series for the legend. The same code draws both, so they look alike. */
+const Swatch = ({ series }) => {
+  const [width, height] = [26, 12];
+  const xs = series.kind === "marks" || series.kind === "points" ? [width / 2] : series.kind === "line_with_points" ? [0, width / 2, width] : [0, width];
+  const level = (values, at) => values.length ? xs.map(() => at) : [];
+  const scale = series.kind === "signed_map" ? [-1, -.3, 0, .3, 1] : [0, .25, .5, .75, 1];
+  const sample = { ...series, x: xs, y: level(series.y, height / 2), lower: level(series.lower, height), upper: level(series.upper, 0),
+    cells: series.cells.length ? [scale] : [] };
+  return html`<svg class="swatch" width=${width} height=${height} aria-hidden="true">
+    <${DrawnSeries} series=${sample} x=${at => at} y=${at => at} box=${{ x: 0, y: 0, width, height }} /></svg>`;
+};
 
 const DrawnPanel = ({ panel }) => {
   const [width, height] = [420, 250];
@@ -56,7 +70,7 @@ const DrawnPanel = ({ panel }) => {
       ${labels(panel.y).map(([at, text]) => html`<text x=${box.x - 5} y=${y(at) + 4} text-anchor="end">${text}</text>`)}
       <text x=${box.x + box.width / 2} y=${height - 6} text-anchor="middle">${panel.x.label}</text>
       <text transform=${`translate(13 ${box.y + box.height / 2}) rotate(-90)`} text-anchor="middle">${panel.y.label}</text></svg>
-    <p class="soft">${[...legend].map(([label, series]) => html`<span><i style=${{ background: legendInk(series) }}></i>${label}</span> `)}</p>
+    <p class="soft">${[...legend].map(([label, series]) => html`<span><${Swatch} series=${series} />${label}</span> `)}</p>
   </figure>`;
 };
 

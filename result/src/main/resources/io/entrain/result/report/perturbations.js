@@ -15,13 +15,13 @@ const withRecovery = ({ title, course, document: result }) => {
 /** The effects of perturbations in the network, each with what the recording determines of it. */
 const Perturbations = () => {
   const single = data.perturbations ?? [];
-  const rows = single.flatMap(table => table.group.map((group, row) => {
+  // A result has its own table, unless it was stored without a document.
+  const rows = single.filter(table => !table.document.answer).flatMap(table => table.group.map((group, row) => {
     const hz = column => fixed(table[column][row] === "" ? null : Number(table[column][row]), 2);
     return [table.perturbation[row], `${table.from_ms[row]} to ${table.to_ms[row]}`, table.checkpoint_loop[row], group, hz("rate_hz"),
       ...table.zero_by_construction?.[row] === "yes" ? [BY_CONSTRUCTION, "–"] : [hz("change_hz"), `${hz("low_hz")} to ${hz("high_hz")}`],
       brainRange(table.range_low_hz[row], table.range_high_hz[row]),
-      html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>${
-        !table.document.answer && `: ${withFlags(table.explanation[row])}`}`];
+      html`<b class=${"verdict " + table.verdict[row]}>${table.verdict_text[row]}</b>: ${withFlags(table.explanation[row])}`];
   }));
   // A result that was stored without its figures gets some from its time courses.
   const figures = useMemo(() => single

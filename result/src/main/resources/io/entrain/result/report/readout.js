@@ -67,12 +67,13 @@ const SimulatedTrials = () => {
   return html`<section id="readout"><h2>${all.of_task ? "Single trials" : `Decoder of ${all.name}`}</h2>
     ${all.score && html`<${ReadoutScores} all=${all} />`}
     ${all.notes.map(note => html`<p>${withFlags(note)}</p>`)}
-    <div class="bar"><label>Trial <select id="simulated-trial" value=${index} onChange=${({ target }) => setIndex(Number(target.value))}>
+    <div class="bar"><label>Simulated trial <select id="simulated-trial" value=${index} onChange=${({ target }) => setIndex(Number(target.value))}>
       ${all.examples.map((each, i) => html`<option value=${i}>${withTask(String(each.number + 1), each.task)}</option>`)}</select></label>
       ${choicesOf(trial) && html`<span id="choice">${trial.choices.length > 1 ? "Choices" : "Choice"}: <b>${choicesOf(trial)}</b></span>`}</div>
     <div class="trial">
-      ${inputs.length > 0 && html`<${TrialCurves} title="Inputs" y="value" lines=${inputs} toMs=${all.end_ms} height=${150} drawn=${trial} />
-        <${Legend} entries=${inputs} />`}
+      ${inputs.length > 0 && html`<${TrialCurves} title=${inputs.length > 1 ? "Inputs" : `Input ${inputs[0].label}`}
+        y="value" lines=${inputs} toMs=${all.end_ms} height=${150} drawn=${trial} />
+        ${inputs.length > 1 && html`<${Legend} entries=${inputs} />`}`}
       <${TrialRows} title=${`Spikes of ${rows.length} of the neurons that are read`} y="neuron" rows=${rows} labels=${neurons}
         toMs=${all.end_ms} height=${Math.min(320, 90 + 8 * rows.length)} drawn=${trial} />
       <${OutputCurves} all=${all} trial=${trial} /></div>

@@ -24,8 +24,9 @@ const valuesOf = ({ bytes, low, range }) => ratesOf(bytes, range).map(value => v
 const CHANNEL_COLORS = ["third", "fourth", "fifth", "soft", "link", "target"];
 const channelColor = index => CHANNEL_COLORS[index % CHANNEL_COLORS.length];
 
-const Legend = ({ entries }) => html`<p class="legend">${entries.map(({ label, color: name }) => html`
-  <span><i style=${{ background: `var(--${name})` }}></i>${label}</span>`)}</p>`;
+/** An entry looks like a curve, which may be `thin`, or like the `ticks` of events. */
+const Legend = ({ entries }) => html`<p class="legend">${entries.map(({ label, color: name, thin, ticks: isTick }) => html`
+  <span><i class=${isTick ? "tick" : thin ? "curve thin" : "curve"} style=${{ background: `var(--${name})` }}></i>${label}</span>`)}</p>`;
 
 /** A part of a trial. All parts have the same axis of time. `labels`: texts on the y axis, each with its share of the height from the top. */
 const TrialFigure = ({ title, y, labels, toMs, height, paint, drawn }) => html`<${TimeFigure} title=${title} label=${title} from=${0}
@@ -72,7 +73,8 @@ const TrialRows = ({ title, y, rows, labels, toMs = data.single_trials.held_out.
 };
 
 const TrialSignal = ({ signal, drawn }) => {
-  const lines = signal.channels.map((channel, index) => ({ label: channel.name, values: valuesOf(channel), color: channelColor(index) }));
+  const lines = signal.channels.map((channel, index) => ({ label: channel.name, values: valuesOf(channel), color: channelColor(index),
+    ticks: signal.events }));
   const title = `Signal: ${signal.name}`;
   return html`${signal.events
     ? html`<${TrialRows} title=${title} y="events" rows=${lines} labels=${[]} height=${56 + 16 * Math.max(2, lines.length)} drawn=${drawn} />`
@@ -99,7 +101,7 @@ const HeldOutTrial = ({ trial, unit }) => {
     ${trial.signals.map(signal => html`<${TrialSignal} signal=${signal} drawn=${drawn} />`)}
     <${TrialCurves} title=${`Predicted rates of ${unitName(unit)}`} y="rate (Hz)" lines=${lines} fromZero=${true} spikesMs=${own.spikes_ms}
       height=${240} drawn=${drawn} />
-    <${Legend} entries=${[...lines.toReversed(), ...own.spikes_ms ? [{ label: "recorded spikes", color: "target" }] : []]} />
+    <${Legend} entries=${[...lines.toReversed(), ...own.spikes_ms ? [{ label: "recorded spikes", color: "target", ticks: true }] : []]} />
     ${unobserved > 0 && html`<p class="soft">This unit was not observed in ${percent(unobserved)} of this trial, which is not scored.</p>`}
     <${TrialRows} title=${`Recorded activity of ${counted(rows.length, "unit")}`} y="unit" rows=${rows} drawn=${drawn}
       labels=${[[(trial.units.indexOf(own) + .5) / rows.length, "▸"]]} height=${Math.min(360, 70 + 12 * rows.length)} /></div>`;

@@ -44,6 +44,9 @@ const Folds = ({ fits }) => html`<section id="folds"><h2>Folds</h2>
 const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h2>
   <p class="soft caption">Change of the mean rate of each group in the networks while the perturbation lasts. Agreement between folds does not exclude an
     error that all of them share.${data.omitted_effects && ` ${data.omitted_effects} further perturbations are only in the tables of the directory.`}</p>
+  ${data.effect_documents.map(result => html`<${Result} result=${result} />`)}
+  <details id="each-fit" open=${data.effects.some(effect => disagreements(effect).length) || data.effect_documents.some(result => !result.answer)}>
+  <summary>The effects in each fit</summary>
   <${Table} columns=${[{ name: "perturbation", wide: true }, { name: "group", wide: true }, ...numberColumns("rate (Hz)", "change ± s.e. (Hz)"),
     { name: "in each fit (Hz)", wide: true }, { name: "in the brain (Hz)", wide: true }, { name: "verdicts", wide: true }]}
     rows=${data.effects.map(effect => {
@@ -55,8 +58,7 @@ const FoldEffects = () => html`<section id="effects"><h2>Effects across folds</h
         tally(fits.range_low_hz.map((low, row) => brainRange(low, fits.range_high_hz[row]))).map(([range]) => range).join(", "),
         html`${disagreements(effect).map(what => html`<div><b>The fits disagree on the ${what}.</b></div>`)}
           ${tally(texts).map(([text, count]) => html`<div class=${"verdict " + fits.verdict[texts.indexOf(text)]}>${text} (${count} of ${texts.length})</div>`)}`];
-    })} />
-  ${data.effect_documents.map(result => html`<${Result} result=${result} />`)}</section>`;
+    })} /></details></section>`;
 
 const Study = () => {
   const complete = data.fits.filter(fit => fit.score);
