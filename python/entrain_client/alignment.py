@@ -274,4 +274,4 @@ def _without_recording(directory: Path, ids: Optional[np.ndarray]) -> Alignment:
                 event = np.ravel(conditions.attrs["aligned_to"])[0]
                 start_s = float(conditions.attrs["start_ms"]) / 1000
                 return Alignment(start_s, event.decode() if isinstance(event, bytes) else str(event), names, ids)
-    return Alignment(ids=ids)
+    return Alignment(event="the start of the trial", ids=ids) if (directory / "task.json").is_file() else Alignment(ids=ids)

@@ -37,6 +37,10 @@ class TaskTest(unittest.TestCase):
         assert repeated is not None
         np.testing.assert_array_equal(repeated.outputs, self.network.scored_outputs)
 
+    def test_should_draw_no_stimulus(self) -> None:
+        label = self.network.simulate(1, seed=1).plot().axes[0].get_xlabel()
+        self.assertEqual(label, "time after the start of the trial (s)")
+
     def test_should_open_with_its_score(self) -> None:
         opened = entrain.open(self.network.directory)
         assert isinstance(opened, entrain.TaskNetwork)

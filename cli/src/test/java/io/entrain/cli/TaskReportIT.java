@@ -8,9 +8,15 @@ import io.entrain.Outputs;
 import io.entrain.Perturbation;
 import io.entrain.TaskOptions;
 import io.entrain.TestOptions;
+import io.entrain.files.Json;
+import io.entrain.result.Attachment;
+import io.entrain.result.Figure;
+import io.entrain.result.figure.TestFigures;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +66,26 @@ class TaskReportIT {
           .isEqualTo("Choice: " + outputs.choices(3).getFirst().replace('-', '\u2212') + " (right)");
       assertThat(page.problems()).isEmpty();
     }
+  }
+
+  @Test
+  void shouldDescribeTheMethodOfATask() throws IOException, InterruptedException {
+    network.test(TestOptions.eachInput());
+    try (Browser page = report()) {
+      assertThat(page.evaluate("document.getElementById('methods').innerText"))
+          .contains("128 leaky", "1 input, 1 output and 34 training trials, in steps of 10 ms", "either sign", "sign of the mean output")
+          .contains("6 held-out inputs").doesNotContain("least squares", "aligned");
+    }
+  }
+
+  @Test
+  void shouldDrawNoStimulusInTheFigures() {
+    Path directory = folder.resolve("task");
+    network.test(TestOptions.eachInput());
+    Stream<Figure> figures = new TestFigures(TestResultsFile.read(directory.resolve(TestResultsFile.NAME)), null).all(directory).stream()
+        .flatMap(file -> file instanceof Attachment.OfFigure(var figure) ? Stream.of(figure.get()) : Stream.empty());
+    assertThat(figures.map(figure -> Json.of(figure).toString())).anyMatch(json -> json.contains("test-raster"))
+        .allSatisfy(json -> assertThat(json).doesNotContain("stimulus"));
   }
 
   @Test

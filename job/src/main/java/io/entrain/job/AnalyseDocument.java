@@ -46,7 +46,7 @@ final class AnalyseDocument {
     Warning.notes(network.warnings()).forEach(document::note);
     addComponents(analysis.components(), document);
     addSelectivity(analysis, document);
-    document.attachments().addAll(AnalysisFigures.of(analysis, network.recorded()));
+    document.attachments().addAll(AnalysisFigures.of(analysis, network.recorded(), network.copied() && network.recorded().isEmpty()));
     return document;
   }
 

@@ -54,7 +54,7 @@ final class EmbedDocument {
     document.details().add(new Table("learned rates", learned.header(), learned.rows(), learned.text()));
     AnalyseDocument.addComponents(analysis.components(), document);
     if (!analysis.components().isEmpty()) {
-      document.figures().add(AnalysisFigures.components(analysis, analysed.recorded()));
+      document.figures().add(AnalysisFigures.components(analysis, analysed.recorded(), false));
     }
     if (!analysis.selectivity().isEmpty()) {
       document.figures().add(AnalysisFigures.selectivity(analysis));

@@ -44,13 +44,13 @@ public final class AnalysisFigures {
 
   private AnalysisFigures() {}
 
-  /** The figures and tables of one network. */
-  public static List<Attachment> of(NetworkAnalysis analysis, Optional<RecordedTrials> recorded) {
+  /** The figures and tables of one network. {@code ofTask}: whether it has learned a task, which has no stimulus. */
+  public static List<Attachment> of(NetworkAnalysis analysis, Optional<RecordedTrials> recorded, boolean ofTask) {
     List<Attachment> files = new ArrayList<>();
     files.add(Attachment.figure(() -> overview(analysis)));
-    files.add(Attachment.figure(() -> currents(analysis, recorded)));
+    files.add(Attachment.figure(() -> currents(analysis, recorded, ofTask)));
     if (!analysis.components().isEmpty()) {
-      files.add(Attachment.figure(() -> components(analysis, recorded)));
+      files.add(Attachment.figure(() -> components(analysis, recorded, ofTask)));
     }
     if (!analysis.selectivity().isEmpty()) {
       files.add(Attachment.figure(() -> selectivity(analysis)));
@@ -134,7 +134,7 @@ public final class AnalysisFigures {
   }
 
   /** The mean current that each group of neurons receives from each other group, with a page for each condition. */
-  private static Figure currents(NetworkAnalysis analysis, Optional<RecordedTrials> recorded) {
+  private static Figure currents(NetworkAnalysis analysis, Optional<RecordedTrials> recorded, boolean ofTask) {
     GroupCurrents currents = analysis.currents();
     List<String> groups = currents.groups().stream().map(NeuronFigures::groupName).toList();
     int tasks = currents.currents().length;
@@ -144,7 +144,7 @@ public final class AnalysisFigures {
       for (int onto : currents.receiving()) {
         double[][] sources = currents.currents()[task][onto];
         double[] sum = new double[sources[0].length];
-        TrialClock clock = new TrialClock(recorded, 0, sum.length * currents.rowMs());
+        TrialClock clock = new TrialClock(recorded, 0, sum.length * currents.rowMs(), ofTask);
         double[] x = Vectors.of(sum.length, row -> clock.time((row + 1) * currents.rowMs()));
         List<Series> series = new ArrayList<>();
         for (double[] current : sources) {
@@ -163,14 +163,14 @@ public final class AnalysisFigures {
   }
 
   /** The principal components of the populations, with a row for each condition. */
-  public static Figure components(NetworkAnalysis analysis, Optional<RecordedTrials> recorded) {
+  public static Figure components(NetworkAnalysis analysis, Optional<RecordedTrials> recorded, boolean ofTask) {
     Map<Integer, List<PrincipalComponents>> byTask =
         analysis.components().stream().collect(Collectors.groupingBy(PrincipalComponents::task, TreeMap::new, Collectors.toList()));
     int components = analysis.components().getFirst().scores().length;
     List<Panel> panels = new ArrayList<>();
     byTask.forEach((task, populations) -> {
       double[] centresMs = populations.getFirst().timesMs();
-      TrialClock clock = new TrialClock(recorded, 0, centresMs[centresMs.length - 1] + centresMs[0]);
+      TrialClock clock = new TrialClock(recorded, 0, centresMs[centresMs.length - 1] + centresMs[0], ofTask);
       for (int component = 0; component < components; component++) {
         List<Series> series = new ArrayList<>();
         for (PrincipalComponents each : populations) {

@@ -122,8 +122,8 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
   }
 
   /** The spikes in the whole trial, with a row for each trial. They are one line with a gap after each spike. */
-  Panel raster(int neuron) {
-    TrialClock clock = TrialClock.ofTrial(results);
+  Panel raster(int neuron, boolean ofTask) {
+    TrialClock clock = TrialClock.ofTrial(results, ofTask);
     DoubleStream.Builder x = DoubleStream.builder();
     DoubleStream.Builder y = DoubleStream.builder();
     for (int trial = 0; trial < results.trials(); trial++) {

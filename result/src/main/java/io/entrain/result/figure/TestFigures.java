@@ -14,8 +14,10 @@ import io.entrain.result.Panel;
 import io.entrain.result.table.ScoreTables;
 import io.entrain.result.table.TrialTables;
 import io.entrain.training.experiment.ExperimentDirectory;
+import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.metrics.SmoothedRates;
 import io.entrain.training.metrics.TestResults;
+import io.entrain.training.readout.OutputExamples;
 import io.entrain.training.readout.OutputsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -64,6 +67,8 @@ public final class TestFigures {
   /** All files of the test in a data directory. */
   public List<Attachment> all(Path directory) {
     boolean means = comparesMeans(directory);
+    Optional<OutputExamples> outputs = OutputsFile.examples(directory);
+    boolean ofTask = outputs.filter(OutputExamples::ofTask).isPresent();
     List<Attachment> files = new ArrayList<>();
     for (int index = 0; index < results.tasks().size(); index++) {
       int task = index;
@@ -72,13 +77,12 @@ public final class TestFigures {
         String title = "Target and " + of.currentName();
         files.addAll(pair("syninput", title, of, of::current, () -> TrialTables.currents(results, task, listed)));
       }
-      files.addAll(pair("raster", "Spikes", of, of::raster, () -> TrialTables.spikes(results, task, listed)));
+      files.addAll(pair("raster", "Spikes", of, neuron -> of.raster(neuron, ofTask), () -> TrialTables.spikes(results, task, listed)));
       if (!results.tasks().get(task).sources().isEmpty()) {
         files.addAll(pair("sources", "Plastic current by area", of, of.sources(), () -> TrialTables.sources(results, task, listed)));
       }
     }
-    OutputsFile.examples(directory)
-        .ifPresent(examples -> files.add(Attachment.figure(() -> ReadoutFigures.ofTest(examples, results.overview().recorded()))));
+    outputs.ifPresent(examples -> files.add(Attachment.figure(() -> ReadoutFigures.ofTest(examples, results.overview().recorded()))));
     results.overview().rates().filter(_ -> means).ifPresent(rates -> {
       files.add(Attachment.figure(() -> NetworkFigures.population(results, rates)));
       files.add(Attachment.table("test-population", () -> TrialTables.population(results, rates)));

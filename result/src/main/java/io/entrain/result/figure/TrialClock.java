@@ -38,9 +38,9 @@ record TrialClock(Optional<RecordedTrials> recorded, double firstMs, double last
     return new TrialClock(results.overview().recorded(), 0, timing.steps() * timing.dtMs() - timing.stimOffMs());
   }
 
-  /** A whole trial, with the stimulus. */
-  static TrialClock ofTrial(TestResults results) {
-    return new TrialClock(results.overview().recorded(), -results.timing().stimOffMs(), ofTraining(results).lastMs);
+  /** A whole trial, with the stimulus or the lead-in of a task. */
+  static TrialClock ofTrial(TestResults results, boolean ofTask) {
+    return new TrialClock(results.overview().recorded(), -results.timing().stimOffMs(), ofTraining(results).lastMs, ofTask);
   }
 
   Axis axis() {

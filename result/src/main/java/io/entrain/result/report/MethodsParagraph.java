@@ -45,9 +45,12 @@ final class MethodsParagraph {
       }
       clauses.add("they are properties of the model, and only recorded perturbation trials gave ranges for the brain");
     }
-    return Optional.of(
-        clauses.stream().map(clause -> Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".")
-            .collect(Collectors.joining(" ")));
+    return Optional.of(sentences(clauses));
+  }
+
+  static String sentences(List<String> clauses) {
+    return clauses.stream().map(clause -> Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".")
+        .collect(Collectors.joining(" "));
   }
 
   private static String origin(StoredNetwork network) {

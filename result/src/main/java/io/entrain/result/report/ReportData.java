@@ -179,8 +179,9 @@ public final class ReportData {
     Path directory = network.path();
     results.outputs().filter(result -> admit(result, json)).flatMap(_ -> OutputsFile.examples(directory))
         .ifPresent(examples -> json.set("readout", readout(examples)));
-    if (TaskInputs.areInputsOf(network.config())) {
-      json.set("task", VerdictsSection.document(directory.resolve("task.json")));
+    boolean ofTask = TaskInputs.areInputsOf(network.config());
+    if (ofTask) {
+      json.set("task", VerdictsSection.document(directory.resolve(ExperimentFiles.TASK)));
     } else if (FitMethod.of(network.config()).learnsMeanResponses()) {
       addMeanResponses(json, directory, results);
     } else {
@@ -199,7 +200,9 @@ public final class ReportData {
           json.withArrayProperty("scans_and_screens").add(summary.document());
           names.addAll(summary.titles());
         });
-    if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
+    if (ofTask) {
+      TaskMethods.of(network, names).ifPresent(text -> json.put("methods", text));
+    } else if (fit.filter(result -> result.state() == StoredResult.State.CURRENT).isPresent()) {
       MethodsParagraph.of(List.of(network), names).ifPresent(text -> json.put("methods", text));
     }
   }

@@ -20,8 +20,10 @@ const Parameters = () => {
 };
 
 const Methods = () => html`<section id="methods"><h2>For your methods section</h2>
-  <p class="soft">This paragraph is generated from what was done. Add how you have selected and aligned the units and trials.
-    Apart from the neurons, the conversion of rates and the learning rule, these methods have not been peer reviewed.</p>
+  <p class="soft">This paragraph is generated from what was done. ${data.task
+    ? "Add what the inputs and outputs of your task mean. This method has not been peer reviewed."
+    : `Add how you have selected and aligned the units and trials.
+      Apart from the neurons, the conversion of rates and recursive least squares, these methods have not been peer reviewed.`}</p>
   <blockquote><p>${data.methods}</p></blockquote></section>`;
 
 const Repeat = () => {
@@ -35,6 +37,8 @@ const Repeat = () => {
     ${data.recipe?.length ? html`<p>With ${program ?? "the release that made this directory"}, these commands give the same weights, bit for
       bit, on any machine. Run them in the data directory, in a shell such as bash. If <code>entrain.conf</code> includes other files, copy those too.</p>
       <pre>${data.recipe.join("\n")}</pre>`
+    : data.task ? html`<p>With ${program ?? "the release that made this directory"}, <code>entrain train-task</code> gives the same weights from
+      the same arrays, options and seed. <code>task.json</code> has the options, and checksums of the arrays.</p>`
     : parent ? html`<p>A sweep of <code>${parent}</code> made this network. The same sweep gives the same weights.</p>`
     : html`<p>This directory does not record all that is needed to repeat it, as after an import.</p>`}
     <p>Please cite Entrain, and the paper of the method: Arthur, Kim, Chen, Preibisch and Darshan (2023), <em>Frontiers in

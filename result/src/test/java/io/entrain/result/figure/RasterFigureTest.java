@@ -18,7 +18,7 @@ final class RasterFigureTest {
     results.tasks().get(0).trials().get(0).spikeSteps()[0] = new int[0];
     results.tasks().get(0).trials().get(1).spikeSteps()[0] = new int[] {10_050};
     results.tasks().get(0).trials().get(2).spikeSteps()[0] = new int[] {1};
-    Panel plot = new NeuronFigures(results, null, 0).raster(0);
+    Panel plot = new NeuronFigures(results, null, 0).raster(0, false);
     double[] y = plot.series().getFirst().y();
     assertThat(y).hasSize(6);
     assertThat((y[0] + y[1]) / 2).isEqualTo(2);
