@@ -4,6 +4,7 @@ import functools
 import hashlib
 import json
 import re
+from collections import Counter
 from pathlib import Path
 from typing import Any, Container, Dict, List, NamedTuple, Optional, Sequence, Set, Tuple
 
@@ -64,6 +65,13 @@ class Alignment(NamedTuple):
             return by_id(np.arange(neurons))
         numbers = np.arange(1, 1 + neurons - len(self.ids))
         return by_id(np.concatenate([self.ids, _other_ids(self.ids, numbers, "hidden")]) if len(numbers) else self.ids)
+
+    def unit_labels(self, neurons: np.ndarray, ids: np.ndarray) -> np.ndarray:
+        """What figures call these neurons, which have these ids: their names if there are any. A name of several units gets the id."""
+        names = [] if self.names is None else [re.sub("(?i)^unit ", "", str(name)) for name in self.names]
+        uses = Counter(names)
+        own = [names[neuron] if neuron < len(names) else "" for neuron in neurons]
+        return np.array([f"{name} [{unit}]" if name and uses[name] > 1 else name or str(unit) for name, unit in zip(own, ids)])
 
     def unit_table(self, neurons: int) -> Record:
         """The ``unit_id`` of the first neurons of the network, and the columns that they have in the recording."""

@@ -131,8 +131,8 @@ class TestResults(WithOutputs):
         currents, targets = (table[task][..., columns] for table in (self.currents, self.targets))
         centres_s = self.times_s + self.learn_every_ms / 2000
         condition = self.task_names[task] if len(self.task_names) > 1 else ""
-        return figures.neurons(
-            self.unit_ids[columns], centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax, condition)
+        units = self._alignment.unit_labels(self.neurons[columns], self.unit_ids[columns])
+        return figures.neurons(units, centres_s, currents, targets, model_hz, target_hz, label, self._alignment.event, ax, condition)
 
     def plot_raster(self, trial: int = 0, task: int = 0, ax: Any = None) -> "Figure":
         """Draws the spikes of all tested neurons in a trial. Needs Matplotlib; returns its figure."""

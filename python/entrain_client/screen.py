@@ -63,6 +63,8 @@ class Screen:
         self.unit_ids: np.ndarray = by_id(ids[:units])
         # Feed-forward neurons have no ids, so a screen with any of them has numbers from 0.
         self.perturbed_ids: np.ndarray = by_id(ids[self.neurons]) if self.neurons.max() < len(ids) else self.neurons
+        self._unit_labels = aligned.unit_labels(np.arange(units), self.unit_ids)
+        self._perturbed_labels = aligned.unit_labels(self.neurons, self.perturbed_ids)
 
     @classmethod
     def open(cls, directory: Union[str, "os.PathLike[str]"], name: Optional[str] = None) -> "Screen":  # noqa: A003
@@ -106,4 +108,5 @@ class Screen:
         what = "all measured effects, with their noise" if noise else f"{self.found.sum()} effects stand out from the noise"
         what += "; grey: zero by construction" if self.zero_by_construction.any() else ""
         what = what if np.isfinite(self.q_value).any() else "all effects on other units are zero by construction"
-        return figures.screen(np.where(shown, self.change_hz, np.nan), self.perturbed_ids, self.unit_ids, f"{self._title}\n{what}", ax)
+        change_hz = np.where(shown, self.change_hz, np.nan)
+        return figures.screen(change_hz, self._perturbed_labels, self._unit_labels, f"{self._title}\n{what}", ax)

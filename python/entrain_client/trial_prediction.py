@@ -94,7 +94,8 @@ class TrialPrediction:
         rates_hz = {"recorded": self.counts / self.bin_s, "PSTH": self.psth_hz, "GLM": self.glm_hz, "network": self.network_hz}
         return figures.held_out_trial(
             signals, self.times_s + self.bin_s / 2, {name: table[index][:, chosen] for name, table in rates_hz.items()},
-            self.unit_ids[chosen], f"held-out trial {self.trial[index]}, {self.conditions[index]}".rstrip(", "), self._alignment.event, ax)
+            self._alignment.unit_labels(np.asarray(chosen), self.unit_ids[chosen]),
+            f"held-out trial {self.trial[index]}, {self.conditions[index]}".rstrip(", "), self._alignment.event, ax)
 
     def _typical(self, index: int) -> np.ndarray:
         (scored,) = np.nonzero(~np.isnan(self.network_hz[index, 0] + self.units.network))

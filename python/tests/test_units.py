@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 
 import entrain_client as entrain
+from entrain_client.alignment import Alignment
 from entrain_client.messages import for_python
 
 UNITS, TRIALS = 12, 24
@@ -33,6 +34,12 @@ def convert(seed: int, folder: Path) -> "tuple[entrain.Recording, np.ndarray]":
     table = pd.DataFrame({"id": ids, "area": AREAS}).sample(frac=1, random_state=seed)
     units = [table, table.set_index("id"), {"area": dict(zip(ids, AREAS))}][seed % 3]
     return entrain.convert(session, folder / f"{seed}.h5", TABLE, units=units, window=(0, 0.5), by="side", folds=3, smooth="none"), ids
+
+
+class LabelsTest(unittest.TestCase):
+    def test_should_call_units_in_figures_by_their_names(self) -> None:
+        named = Alignment(names=np.array(["ch1a", "unit 7", "twin", "twin"]))
+        self.assertEqual(named.unit_labels(np.array([1, 0, 3, 4]), np.array([1, 0, 3, -1])).tolist(), ["7", "ch1a", "twin [3]", "-1"])
 
 
 class UnitsTest(unittest.TestCase):

@@ -25,6 +25,7 @@ import io.entrain.result.figure.PerturbationFigures;
 import io.entrain.result.figure.ReadoutFigures;
 import io.entrain.result.figure.ScanFigure;
 import io.entrain.result.table.PerturbationTables;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.verdict.EffectVerdict;
 import io.entrain.verdict.SessionEffect;
@@ -263,7 +264,8 @@ final class PerturbDocument {
     }
     List<Integer> units = perturbed.stream().filter(neuron -> neuron < results.recordedNeurons()).toList();
     if (attributes.has(TestResults.ID) && !units.isEmpty()) {
-      text.append("; your units ").append(SafeText.list(units, MAX_NAMES, neuron -> attributes.text(TestResults.ID, neuron)));
+      DisplayNames labels = new DisplayNames(attributes);
+      text.append("; your units ").append(SafeText.list(units, MAX_NAMES, neuron -> labels.of(neuron, "")));
     }
     List<String> areas = IntStream.range(0, allNeurons).filter(neuron -> Arrays.binarySearch(neurons, neuron) < 0)
         .mapToObj(neuron -> attributes.textOr(TestResults.AREA, neuron, "")).filter(area -> !area.isEmpty()).distinct().sorted().toList();

@@ -13,6 +13,7 @@ import io.entrain.result.CsvTable;
 import io.entrain.result.Document;
 import io.entrain.result.Words;
 import io.entrain.result.figure.ScreenFigure;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.TestResults;
 import java.util.Comparator;
 import java.util.List;
@@ -110,15 +111,16 @@ record ScreenDocument(ScreenResults screen, AttributeTable neurons, Optional<Rec
     }
   }
 
-  /** A recorded unit has its id, and any other neuron its number from 1. */
+  /** A recorded unit has its label, and any other neuron its number from 1. */
   private String name(int neuron) {
     if (neuron >= neurons.rows()) {
       return "feed-forward neuron " + (neuron - neurons.rows() + 1);
     }
     String area = neurons.textOr(TestResults.AREA, neuron, "");
+    String label = new DisplayNames(neurons).of(neuron, "");
     String name = neuron >= screen.units()
         ? "hidden neuron " + (neuron + 1)
-        : id(neuron).isEmpty() ? "neuron " + (neuron + 1) : "unit " + SafeText.printable(id(neuron));
+        : label.isEmpty() ? "neuron " + (neuron + 1) : "unit " + SafeText.printable(label);
     return name + (area.isEmpty() ? "" : ", " + SafeText.printableWords(area));
   }
 

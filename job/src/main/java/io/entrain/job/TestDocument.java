@@ -18,13 +18,13 @@ import io.entrain.training.readout.ReadoutTrials;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of {@code test}. Its findings are means over the conditions. */
+/** The result of {@code test}. Its findings are means over the conditions without a stimulation. */
 final class TestDocument {
 
   private TestDocument() {}
 
   static Document of(TestJob.Result result) {
-    TestResults results = result.results();
+    TestResults results = result.results().undisturbed(result.stimulations());
     List<TestCorrelations> tasks = results.correlations();
     int loop = results.checkpointLoop();
     double meanHz = Vectors.mean(results.tasks(), TestResults.Task::meanRateHz);
@@ -41,7 +41,7 @@ final class TestDocument {
         "%s, the mean currents follow their targets with r = %s.".formatted(
             loop == 0 ? "Before training" : "After " + Words.counted(loop, "loop"),
             Words.number("%.2f", Vectors.mean(tasks, task -> Summary.of(task.meanOfTrials()).mean()))),
-        "");
+        result.stimulations().isEmpty() ? "" : "means over the conditions without a stimulation");
     document.finding(
         "Single trials", "r = " + Words.number("%.2f", Vectors.mean(tasks, task -> Summary.of(task.singleTrials()).mean())), Tone.PLAIN,
         "mean over neurons and trials");
@@ -53,8 +53,8 @@ final class TestDocument {
     document.finding("Firing rate", Words.number("%.1f Hz", meanHz), Tone.PLAIN, "mean over neurons");
     addDecoder(result, document);
     Warning.notes(result.warnings()).forEach(document::note);
-    for (int task = 0; task < tasks.size(); task++) {
-      addCondition(results, task, document);
+    for (int task = 0; task < result.results().correlations().size(); task++) {
+      addCondition(result.results(), task, document);
     }
     return document;
   }

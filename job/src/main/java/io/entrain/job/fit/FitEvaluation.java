@@ -139,7 +139,9 @@ record FitEvaluation(
   private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
     if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
-      return new TestJob.Result(TestResultsFile.read(files.getFirst()), Optional.empty(), files, List.of(), TestJob.Signals.NONE);
+      return new TestJob.Result(
+          TestResultsFile.read(files.getFirst()), Optional.empty(), files, List.of(), TestJob.Signals.NONE,
+          ExperimentFiles.stimulations(directory.path()));
     }
     int simulated = ScoringTrials
         .of(

@@ -92,7 +92,7 @@ public final class TestFigures {
       files.add(Attachment.table("test-weights", () -> TrialTables.weights(weights)));
     });
     if (means && !results.correlations().isEmpty()) {
-      files.add(Attachment.figure(() -> NetworkFigures.fit(results)));
+      files.add(Attachment.figure(() -> NetworkFigures.fit(results.undisturbed(ExperimentFiles.stimulations(directory)))));
       files.addAll(ScoreTables.of(results));
     }
     if (means) {
@@ -116,15 +116,17 @@ public final class TestFigures {
     return List.of(Attachment.figure(() -> figures.figure(name, title, drawn, panel)), Attachment.table(name, table));
   }
 
-  /** Recorded and model rates of neurons that are neither the best nor the worst fitted ones, in the first conditions. */
+  /** Recorded and model rates of neurons that are neither the best nor the worst fitted ones, in the first scored conditions. */
   public Attachment typicalNeurons(Path directory) {
-    return Attachment.figure(() -> typicalNeuronsWith(ComparedRates.heldOut(directory, results).orElse(null)));
+    return Attachment.figure(
+        () -> typicalNeuronsWith(
+            results.undisturbed(ExperimentFiles.stimulations(directory)), ComparedRates.heldOut(directory, results).orElse(null)));
   }
 
-  private Figure typicalNeuronsWith(@Nullable ComparedRates heldOut) {
+  private Figure typicalNeuronsWith(TestResults scored, @Nullable ComparedRates heldOut) {
     int all = results.tasks().size();
-    int tasks = Math.min(MAX_TYPICAL_CONDITIONS, all);
-    int[] ranked = results.overview().shown().length > 0 ? drawn : SmoothedRates.bestFirst(results, drawn);
+    int tasks = Math.min(MAX_TYPICAL_CONDITIONS, scored.tasks().size());
+    int[] ranked = SmoothedRates.bestFirst(scored, drawn);
     TrialClock clock = TrialClock.ofTraining(results);
     List<Panel> panels = new ArrayList<>();
     for (int neuron : middleOfEachArea(ranked, each -> results.attributes().textOr(TestResults.AREA, results.neurons()[each], ""))) {

@@ -11,6 +11,7 @@ import io.entrain.recordings.SignalLayout;
 import io.entrain.result.table.PredictedTrials;
 import io.entrain.result.table.PredictedTrialsFile;
 import io.entrain.training.experiment.NeuronAttributes;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.TestResults;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -61,7 +62,9 @@ final class HeldOutSection {
     filters.forEach(
         filter -> described.addObject().put("signal", filter.signal()).put("channel", filter.channel()).put("events", filter.events())
             .set("lags_ms", Series.numbers(filter.lagsMs())));
-    json.putArray("units").addAll(Arrays.stream(shown).mapToObj(unit -> unit(unit, neurons, filters)).toList());
+    DisplayNames labels = new DisplayNames(neurons);
+    json.putArray("units")
+        .addAll(Arrays.stream(shown).mapToObj(unit -> unit(unit, neurons, filters).put("label", labels.of(unit, ""))).toList());
     List<ObjectNode> trials = all.trials().stream().map(this::trial).toList();
     int longest = trials.stream().mapToInt(trial -> trial.toString().length()).max().orElse(1);
     int[] kept = Vectors.evenlySpaced(trials.size(), Math.max(1, MAX_CHARACTERS / longest));

@@ -144,7 +144,8 @@ public final class ReportData {
         .ifPresent(fit -> {
           ObjectNode shown = json.putObject("test").setAll(test(fit));
           JsonNode endMs = shown.at("/traces/to_ms");
-          shown.retain("responses", "recorded", "tasks").put("fit", fit.getFileName().toString()).putObject("traces").set("to_ms", endMs);
+          shown.retain("responses", "recorded", "tasks", "scored_tasks").put("fit", fit.getFileName().toString()).putObject("traces")
+              .set("to_ms", endMs);
         });
     return json;
   }
@@ -261,7 +262,8 @@ public final class ReportData {
           List.of(Files.getLastModifiedTime(file), Files.getLastModifiedTime(Files.exists(compared) ? compared : file));
       TestFile known = lastTest;
       if (known == null || !known.path.equals(file) || !known.changed.equals(changed)) {
-        known = new TestFile(file, changed, new TestSection(TestResultsFile.read(file)).json(directory));
+        known = new TestFile(
+            file, changed, new TestSection(TestResultsFile.read(file), ExperimentFiles.stimulations(directory)).json(directory));
         lastTest = known;
       }
       return known.section;

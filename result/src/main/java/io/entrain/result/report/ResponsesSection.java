@@ -8,6 +8,7 @@ import io.entrain.attributes.Indices;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.engine.linalg.Vectors;
 import io.entrain.recordings.SmoothingKernel;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.TestResults;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
 /**
  * The held-out and the simulated responses of the neurons, encoded as in {@link RatesSection}. Heat maps show the most reliable ones, and
  * the others can be chosen one by one. The training trials alone choose the neurons, their order, their preferred conditions, their colour
- * scales and the smoothing.
+ * scales and the smoothing. Trials with a stimulation take no part in this, because its onset would pass for a response.
  */
 final class ResponsesSection {
   private static final double MIN_RELIABILITY = 0.5;
@@ -43,9 +44,10 @@ final class ResponsesSection {
   private final int columns;
   private final SmoothingKernel kernel;
 
-  ResponsesSection(SplitPsths psths, double rowMs) {
+  /** {@code scoredTasks}: the number of tasks without a stimulation, which come first. */
+  ResponsesSection(SplitPsths psths, int scoredTasks, double rowMs) {
     this.psths = psths;
-    halves = new SplitHalves(psths.oddHz(), psths.evenHz(), rowMs);
+    halves = new SplitHalves(Arrays.copyOf(psths.oddHz(), scoredTasks), Arrays.copyOf(psths.evenHz(), scoredTasks), rowMs);
     tasks = psths.modelHz().length;
     columns = Math.min(MAX_COLUMNS, psths.modelHz()[0].length);
     int neurons = Math.min(psths.modelHz()[0][0].length, psths.heldOutHz()[0][0].length);
@@ -65,29 +67,31 @@ final class ResponsesSection {
   }
 
   /** {@code scores}: the table of the comparison with a row for each neuron. */
-  ObjectNode json(AttributeTable scores) {
+  ObjectNode json(AttributeTable scores, DisplayNames labels) {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("columns", columns).put("all", reliabilities.length)
         .put("reliable", reliable).put("min_reliability", MIN_RELIABILITY)
         .put("smoothing_ms", Series.number(1000 * kernel.widthS()));
     ArrayNode neurons = json.putArray("neurons");
-    Arrays.stream(shown).mapToObj(neuron -> neuron(neuron, scores)).sorted(Comparator.comparingInt(each -> each.path("peak").asInt()))
+    Arrays.stream(shown).mapToObj(neuron -> neuron(neuron, scores, labels))
+        .sorted(Comparator.comparingInt(each -> each.path("peak").asInt()))
         .forEach(neurons::add);
-    json.putArray("others").addAll(Arrays.stream(others).mapToObj(neuron -> neuron(neuron, scores)).toList());
+    json.putArray("others").addAll(Arrays.stream(others).mapToObj(neuron -> neuron(neuron, scores, labels)).toList());
     return json;
   }
 
-  private ObjectNode neuron(int neuron, AttributeTable scores) {
-    double[][] training = smoothed(task -> halves.meanHz(task, neuron));
-    double[][] heldOut = smoothed(task -> SplitPsths.course(psths.heldOutHz()[task], neuron));
-    double[][] model = smoothed(task -> SplitPsths.course(psths.modelHz()[task], neuron));
-    int preferred = IntStream.range(0, tasks).boxed().max(Comparator.comparingDouble(task -> range(training[task]).getMax())).orElseThrow();
+  private ObjectNode neuron(int neuron, AttributeTable scores, DisplayNames labels) {
+    double[][] training = smoothed(halves.oddHz().length, task -> halves.meanHz(task, neuron));
+    double[][] heldOut = smoothed(tasks, task -> SplitPsths.course(psths.heldOutHz()[task], neuron));
+    double[][] model = smoothed(tasks, task -> SplitPsths.course(psths.modelHz()[task], neuron));
+    int preferred =
+        IntStream.range(0, training.length).boxed().max(Comparator.comparingDouble(task -> range(training[task]).getMax())).orElseThrow();
     DoubleSummaryStatistics scale = range(training);
     double highest = Math.max(range(heldOut).getMax(), range(model).getMax());
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("neuron", neuron + 1).put("preferred", preferred)
         .put("peak", IntStream.range(0, columns).filter(column -> training[preferred][column] == scale.getMax()).findFirst().orElse(0))
         .put("reliability", Series.number(reliabilities[neuron])).put("highest", Series.number(highest))
-        .put("low", Series.number(scale.getMin())).put("high", Series.number(scale.getMax()));
-    for (String column : List.of(TestResults.ID, TestResults.AREA, "correlation", "ceiling", "explained", "psth_explained")) {
+        .put("low", Series.number(scale.getMin())).put("high", Series.number(scale.getMax())).put("label", labels.of(neuron, ""));
+    for (String column : List.of(TestResults.AREA, "correlation", "ceiling", "explained", "psth_explained")) {
       json.put(column, scores.textOr(column, neuron, ""));
     }
     for (int task = 0; task < tasks; task++) {
@@ -97,8 +101,8 @@ final class ResponsesSection {
     return json;
   }
 
-  private double[][] smoothed(IntFunction<double[]> ofTask) {
-    return IntStream.range(0, tasks).mapToObj(ofTask).map(hz -> Series.binned(halves.smooth(kernel, hz), columns)).toArray(double[][]::new);
+  private double[][] smoothed(int count, IntFunction<double[]> ofTask) {
+    return IntStream.range(0, count).mapToObj(ofTask).map(hz -> Series.binned(halves.smooth(kernel, hz), columns)).toArray(double[][]::new);
   }
 
   private static DoubleSummaryStatistics range(double[]... courses) {

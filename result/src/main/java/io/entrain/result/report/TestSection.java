@@ -9,6 +9,8 @@ import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.recordings.Stimulation;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.ExplainedVariance;
 import io.entrain.training.metrics.RecordedUnits;
 import io.entrain.training.metrics.TestCorrelations;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the page shows of the last test. */
 final class TestSection {
@@ -37,10 +40,15 @@ final class TestSection {
   /** Columns of {@code neurons.csv} that the table shows. */
   private static final int MOST_COLUMNS = 4;
 
-  private final TestResults results;
+  /** These columns are preferred to the others. */
+  private static final List<String> FIRST_COLUMNS = List.of(TestResults.ID, DisplayNames.NAME, TestResults.AREA);
 
-  TestSection(TestResults results) {
+  private final TestResults results;
+  private final TestResults scored;
+
+  TestSection(TestResults results, List<Stimulation> stimulations) {
     this.results = results;
+    scored = results.undisturbed(stimulations);
   }
 
   /** {@code directory}: the data directory, whose comparison may belong to the test. */
@@ -50,6 +58,7 @@ final class TestSection {
     json.put("loop", results.checkpointLoop());
     json.put("trials", results.trials());
     json.put("targets", results.recordedRates() ? "recorded" : "generated");
+    json.put("scored_tasks", scored.tasks().size());
     ArrayNode tasks = json.putArray("tasks");
     for (int task = 0; task < results.tasks().size(); task++) {
       ObjectNode node = tasks.addObject();
@@ -65,7 +74,8 @@ final class TestSection {
     }
     results.overview().recorded().ifPresent(trials -> json.set("recorded", OverviewSection.recorded(trials)));
     results.overview().weights().ifPresent(weights -> json.set("weights", OverviewSection.weights(weights)));
-    heldOut.ifPresent(rates -> json.set("trajectories", TrajectoriesSection.of(rates, results.timing().learnEveryMs())));
+    heldOut.ifPresent(
+        rates -> json.set("trajectories", TrajectoriesSection.of(rates, scored.tasks().size(), results.timing().learnEveryMs())));
     json.set("traces", traces());
     addResponses(json, directory, heldOut);
     return json;
@@ -76,7 +86,8 @@ final class TestSection {
     Path scores = directory.resolve("comparison.csv");
     Optional<SplitPsths> psths = heldOut.filter(_ -> Files.exists(scores)).flatMap(_ -> SplitPsths.read(directory, results.weightsId()));
     if (psths.isPresent()) {
-      json.set("responses", new ResponsesSection(psths.get(), results.timing().learnEveryMs()).json(AttributeCsv.read(scores)));
+      ResponsesSection responses = new ResponsesSection(psths.get(), scored.tasks().size(), results.timing().learnEveryMs());
+      json.set("responses", responses.json(AttributeCsv.read(scores), new DisplayNames(results.attributes())));
       json.putObject("rates").put("held_out", true).putArray("neurons");
     } else {
       results.overview().rates().ifPresent(rates -> json.set("population", OverviewSection.population(results, rates, MOST_TASKS)));
@@ -84,10 +95,15 @@ final class TestSection {
     }
   }
 
-  /** Columns of the table of neurons, which has no hidden ones. Measures are means over tasks. */
+  /** Columns of the table of neurons, which has no hidden ones. Measures cover the scored tasks, as in the figure of a test. */
   private ObjectNode neurons() {
-    double[] explained = mean(task -> task.explained().map(ExplainedVariance::shares).orElseGet(() -> new double[0]));
-    double[] correlation = mean(TestCorrelations::meanOfTrials);
+    List<TestCorrelations> tasks = scored.correlations();
+    int units = RecordedUnits.of(results.attributes(), tasks.getFirst().meanOfTrials().length).count();
+    List<ExplainedVariance> variances = tasks.stream().flatMap(task -> task.explained().stream()).toList();
+    double[] explained = Vectors.of(variances.isEmpty() ? 0 : units, neuron -> ExplainedVariance.shareOver(variances, neuron));
+    double[] correlation = Vectors.of(
+        units,
+        neuron -> tasks.stream().mapToDouble(task -> task.meanOfTrials()[neuron]).filter(Double::isFinite).average().orElse(Double.NaN));
     int[] shown = shown(explained.length == correlation.length ? explained : correlation);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("all", correlation.length);
@@ -95,24 +111,14 @@ final class TestSection {
     Arrays.stream(shown).forEach(neuron -> number.add(neuron + 1));
     ArrayNode columns = json.putArray("columns");
     AttributeTable attributes = results.attributes();
-    for (String name : attributes.rows() < correlation.length ? List.<String>of() : attributes.columns()) {
-      if (columns.size() < MOST_COLUMNS) {
-        ObjectNode column = columns.addObject().put("name", name);
-        ArrayNode cells = column.putArray("cells");
-        Arrays.stream(shown).forEach(neuron -> cells.add(attributes.text(name, neuron)));
-      }
-    }
+    List<String> known = attributes.rows() < units ? List.of() : attributes.columns();
+    Stream.concat(FIRST_COLUMNS.stream().filter(known::contains), known.stream()).distinct().limit(MOST_COLUMNS).forEach(name -> {
+      ArrayNode cells = columns.addObject().put("name", name).putArray("cells");
+      Arrays.stream(shown).forEach(neuron -> cells.add(attributes.text(name, neuron)));
+    });
     json.set("explained", Series.numbers(select(explained, shown)));
     json.set("correlation", Series.numbers(select(correlation, shown)));
     return json;
-  }
-
-  private double[] mean(java.util.function.Function<TestCorrelations, double[]> measure) {
-    List<double[]> tasks = results.correlations().stream().map(measure).toList();
-    int neurons = tasks.stream().mapToInt(values -> values.length).min().orElse(0);
-    return Vectors.of(
-        RecordedUnits.of(results.attributes(), neurons).count(),
-        neuron -> tasks.stream().mapToDouble(values -> values[neuron]).average().orElse(Double.NaN));
   }
 
   private static double[] select(double[] values, int[] neurons) {

@@ -24,10 +24,10 @@ final class TrajectoriesSection {
   private final int bins;
   private final double[] meansHz;
 
-  private TrajectoriesSection(ComparedRates rates) {
+  private TrajectoriesSection(ComparedRates rates, int scoredTasks) {
     this.rates = rates;
     float[][][] recorded = rates.recordedHz();
-    tasks = Math.min(MAX_TASKS, recorded.length);
+    tasks = Math.min(MAX_TASKS, scoredTasks);
     rowsPerBin = Math.ceilDiv(recorded[0].length, MAX_BINS);
     bins = recorded[0].length / rowsPerBin;
     meansHz = Vectors.of(
@@ -35,9 +35,9 @@ final class TrajectoriesSection {
             .flatMapToDouble(task -> Arrays.stream(rates.recordedHz(task, neuron))).filter(Double::isFinite).average().orElse(0));
   }
 
-  /** The times, and for each component its share of the variance and both time courses in each of the first tasks. */
-  static ObjectNode of(ComparedRates rates, double rowMs) {
-    return new TrajectoriesSection(rates).json(rowMs);
+  /** The times, and for each component its share of the variance and both time courses in each of the first scored tasks. */
+  static ObjectNode of(ComparedRates rates, int scoredTasks, double rowMs) {
+    return new TrajectoriesSection(rates, scoredTasks).json(rowMs);
   }
 
   private ObjectNode json(double rowMs) {

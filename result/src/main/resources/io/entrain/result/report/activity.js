@@ -55,7 +55,9 @@ const Activity = ({ chosen, choose }) => {
     <div class="bar"><label>Neuron <select value=${current} onChange=${event => choose(Number(event.target.value))}>
       ${all.map(neuron => html`<option value=${neuron}>${name(neuron)}${explained(neuron)}</option>`)}</select></label></div>
     <p class="soft">${own && html`Mean firing rate of the network over ${counted(trials, "trial")}, beside the ${targets === "recorded" ? "PSTH of the " + source : "rate " + source}.
-      Both are smoothed in the same way. `}The target of the synaptic current is what the network was trained on.</p>
+      Both are smoothed in the same way. `}The target of the synaptic current is what the network was trained on.${withoutStimulation()
+      && ` Conditions with a stimulation are not scored here. The curves do not show what acts on a stimulated neuron, so it need not
+      follow its target.`}</p>
     <div class="charts">${curves.map((lines, task) => html`
       <${Chart} title=${withTask("Firing rate", task)} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, highest]}
         marks=${marks(task).map(time => time + startMs())} />`)}

@@ -27,6 +27,10 @@ const moment = time => time.slice(0, 19).replace("T", " ");
 /** The conditions and events of the recorded trials, if the network has learned any. */
 const recordedTrials = () => (data.test ?? data.single_trials)?.recorded;
 
+/** The tasks of the last test without a stimulation. They come first, and all scores are theirs. */
+const scoredTasks = () => data.test.tasks.slice(0, data.test.scored_tasks);
+const withoutStimulation = () => scoredTasks().length < data.test.tasks.length ? " without a stimulation" : "";
+
 /** What the trials of a task have in common, or its number; empty if there is only one task. */
 const taskName = task => recordedTrials()?.conditions[task] || ((data.test?.tasks ?? data.curve?.correlation ?? []).length > 1
   ? `condition ${task + 1}` : "");

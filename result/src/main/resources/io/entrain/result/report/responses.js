@@ -5,7 +5,7 @@ const MAX_BARS = 9;
 // Below this noise ceiling, less than a quarter of the variance is signal. The R² of one unit then divides by almost nothing.
 const MIN_CEILING = .5;
 const hasSignal = unit => Number(unit.ceiling) >= MIN_CEILING;
-const unitName = ({ neuron, id, area }) => (id ? `unit ${id}` : `neuron ${neuron}`) + (area ? ` (${area})` : "");
+const unitName = ({ neuron, label, area }) => (label ? `unit ${label}` : `neuron ${neuron}`) + (area ? ` (${area})` : "");
 
 /** The scores that lie furthest below their baselines. Each of `rows` has a name, and `network`, `error` and `baseline` in per cent. */
 const ScoreBars = ({ kind, rows, all = rows.length, baseline = "denoised baseline" }) => {
@@ -40,9 +40,9 @@ const scoredNeurons = ({ neurons, reliable, min_reliability: least }) =>
 const ConditionChoice = ({ task, choose }) => data.test.tasks.length > 1 && html`<label>Condition${" "}
   <select value=${task ?? ""} onChange=${({ target }) => choose(target.value === "" ? null : Number(target.value))}>
     <option value="">the preferred one of each unit</option>
-    ${data.test.tasks.map((_, each) => html`<option value=${each}>${taskName(each)}</option>`)}</select></label>`;
+    ${data.test.tasks.map((_, each) => html`<option value=${each}>${taskName(each)}${each >= data.test.scored_tasks && " (not in the main score)"}</option>`)}</select></label>`;
 
-const eventTimes = task => Object.values(data.test.recorded.events).map(times => task == null ? mean(times) : times[task]);
+const eventTimes = task => Object.values(data.test.recorded.events).map(times => task == null ? mean(times.slice(0, data.test.scored_tasks)) : times[task]);
 
 const ResponseMap = ({ title, part, task }) => {
   const { responses, traces, fit } = data.test;
@@ -61,7 +61,7 @@ const MapLegend = ({ task, choose }) => {
   return html`<div class="bar"><${ConditionChoice} task=${task} choose=${choose} />
     <${HeatScale} low="lowest" high="highest rate of each unit in the training trials" /></div>
     <p class="soft caption">${reliable} of the ${all} units respond reliably (split-half correlation of at least ${least}); the maps show ${which}.
-      The training trials alone give this choice, the order, the preferred conditions and the smoothing
+      The training trials${withoutStimulation() || " alone"} give this choice, the order, the preferred conditions and the smoothing
       (${width ? `a Gaussian with a standard deviation of ${width} ms` : "none"}). The network is averaged over more trials, so it looks less noisy.
       ${Object.keys(events).length > 0 && ` Events: ${dashed(events)}.`}</p>`;
 };
@@ -111,7 +111,7 @@ const Examples = () => {
   const units = own ? [[own, "Chosen"]] : [...examples].filter(([unit]) => unit);
   return html`<section id="examples"><h2>Example units</h2>
     <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")},
-      without the best and the worst tenth. The scores cover all conditions${data.stimulations && " without a stimulation"}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
+      without the best and the worst tenth. The scores cover all conditions${withoutStimulation()}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
       It is left out if the noise ceiling of the unit is below ${MIN_CEILING}.</p>
     <div class="bar"><${ConditionChoice} task=${task} choose=${setTask} />
       <label>Unit <select value=${chosen} onChange=${({ target }) => setChosen(target.value)}><option value="">the examples</option>

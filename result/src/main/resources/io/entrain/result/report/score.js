@@ -117,13 +117,14 @@ const TrainingScore = () => {
   return html`<section id="training">${comparison && html`<h2>Fit to the training targets</h2>
     <p class="soft">The targets are synaptic currents, computed from the training trials. The scores from here on show whether training has
       worked, not how well the network predicts other trials.</p>`}
+    ${test && withoutStimulation() && html`<p class="soft">These are means over the conditions without a stimulation.</p>`}
     <div class="cards">
-    ${test && html`<${Card} value=${percent(mean(test.tasks.map(task => task.explained)))}>
+    ${test && html`<${Card} value=${percent(mean(scoredTasks().map(task => task.explained)))}>
       of the variance of the ${test.targets} training targets, explained in ${counted(test.trials, "trial")} with frozen weights. 0 % is what constant
       currents reach<//>`}
-    ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.correlation)))}>
+    ${test && html`<${Card} value=${short(mean(scoredTasks().map(task => task.correlation)))}>
       correlation of the mean current with its target, mean over neurons. 1 would mean equal shapes, whatever their sizes<//>`}
-    ${test && html`<${Card} value=${short(mean(test.tasks.map(task => task.rate_hz))) + " Hz"}>mean firing rate of all neurons<//>`}
+    ${test && html`<${Card} value=${short(mean(scoredTasks().map(task => task.rate_hz))) + " Hz"}>mean firing rate of all neurons<//>`}
     ${curve && html`<${Card} value=${curve.loops}>${curve.loops === 1 ? "loop" : "loops"} of training, one trial each: ${duration(curve.seconds)}<//>`}
     </div>
     ${!comparison && html`<${Ablation} scores=${currentFit()?.ablation} />`}

@@ -11,7 +11,7 @@ const Trajectories = () => {
     ]));
   }, [trajectories]);
   return html`<section id="trajectories"><h2>Trajectories</h2>
-    <p class="soft">The PSTHs of the network (solid) and of the held-out trials (dashed) in up to eight conditions. Both are projected onto
+    <p class="soft">The PSTHs of the network (solid) and of the held-out trials (dashed) in up to eight conditions${withoutStimulation()}. Both are projected onto
       the first principal components of the held-out PSTHs.</p>
     <div class="charts">${panels.map((lines, index) => html`<${Chart} lines=${lines} x=${timeLabel()} y="projection (Hz)"
       title=${`Component ${index + 1}: ${percent(trajectories.components[index].variance)} of the variance`} />`)}</div>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.entrain.attributes.AttributeTable;
 import io.entrain.comparison.SplitPsths;
+import io.entrain.training.metrics.DisplayNames;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,20 @@ class ResponsesSectionTest {
 
   private JsonNode section(float[][][] heldOut, double widthRows, double noiseHz) {
     SplitPsths psths = new SplitPsths(heldOut, heldOut, psths(widthRows, noiseHz), psths(widthRows, noiseHz));
-    return new ResponsesSection(psths, 25).json(AttributeTable.ofRows(NEURONS));
+    return json(psths, 2);
+  }
+
+  private static JsonNode json(SplitPsths psths, int scoredTasks) {
+    AttributeTable neurons = AttributeTable.ofRows(psths.modelHz()[0][0].length);
+    return new ResponsesSection(psths, scoredTasks, 25).json(neurons, new DisplayNames(neurons));
+  }
+
+  @Test
+  void shouldTakeNoStimulationForAResponse() {
+    JsonNode json = json(new SplitPsths(psths(0.5, 2), psths(0.5, 2), psths(0.5, 2), psths(0.5, 2)), 1);
+    assertThat(json.findValuesAsText("preferred")).containsOnly("0");
+    assertThat(json.path("reliable").asInt()).as("by chance").isLessThan(3);
+    assertThat(json.at("/neurons/0/held_out")).as("conditions that can be chosen").hasSize(2);
   }
 
   @Test
@@ -68,7 +82,7 @@ class ResponsesSectionTest {
   @CsvSource({"1, 4, 2500, 2000", "100, 400, 19, 18"})
   void shouldLimitTheNeuronsOfALargeRecording(int tasks, int rows, int neurons, int listed) {
     float[][][] silent = new float[tasks][rows][neurons];
-    JsonNode json = new ResponsesSection(new SplitPsths(silent, silent, silent, silent), 25).json(AttributeTable.ofRows(neurons));
+    JsonNode json = json(new SplitPsths(silent, silent, silent, silent), tasks);
     assertThat(json.findValuesAsText("neuron")).hasSize(listed).doesNotHaveDuplicates();
     assertThat(json.path("all").asInt()).isEqualTo(neurons);
   }

@@ -13,7 +13,7 @@ class TrajectoriesSectionTest {
     float[][][] recorded = {{{7, 6, 5}, {13, 14, 5}}};
     float[][][] model = {{{10, 10, 50}, {16, 18, 0}}};
 
-    JsonNode first = TrajectoriesSection.of(new ComparedRates(1, model, recorded), 20).at("/components/0");
+    JsonNode first = TrajectoriesSection.of(new ComparedRates(1, model, recorded), recorded.length, 20).at("/components/0");
 
     assertThat(first.path("variance").asDouble()).isEqualTo(1);
     assertThat(first.at("/recorded/0").valueStream().mapToDouble(JsonNode::asDouble).toArray())

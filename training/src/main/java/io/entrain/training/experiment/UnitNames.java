@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.RowList;
 import io.entrain.config.ConfigException;
 import io.entrain.files.SafeText;
+import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.RecordedUnits;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Adds the ids of recorded units to texts that have the numbers of neurons. Nothing is added if both are the same in all neurons. */
+/** Adds the labels of recorded units to texts that have the numbers of neurons. Nothing is added if both are the same in all neurons. */
 public final class UnitNames {
   private static final int MAX_NAMED = 8;
 
@@ -27,8 +28,9 @@ public final class UnitNames {
   public UnitNames(AttributeTable neurons) {
     this.neurons = neurons;
     boolean matched = neurons.has("id") && neurons.has(RecordedUnits.COLUMN);
+    DisplayNames labels = new DisplayNames(neurons);
     List<String> all = Arrays.stream(RecordedUnits.of(neurons).neurons())
-        .mapToObj(row -> neurons.textOr("id", row, matched ? "" : String.valueOf(row + 1))).toList();
+        .mapToObj(row -> labels.of(row, matched ? "" : String.valueOf(row + 1))).toList();
     ids = IntStream.range(0, all.size()).allMatch(row -> all.get(row).equals(String.valueOf(row + 1))) ? List.of() : all;
   }
 

@@ -4,6 +4,7 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.engine.linalg.Vectors;
+import io.entrain.recordings.Stimulation;
 import io.entrain.training.checkpoint.WeightsId;
 import java.util.Arrays;
 import java.util.List;
@@ -59,19 +60,32 @@ public record TestResults(
   }
 
   /**
+   * The tasks without a stimulation, on which a network is scored. In the others, stimulated neurons have no score, and the rest need not
+   * have been trained. The overview keeps all tasks.
+   */
+  public TestResults undisturbed(List<Stimulation> stimulations) {
+    int count = stimulations.stream().mapToInt(Stimulation::task).min().orElse(tasks.size());
+    return new TestResults(
+        neurons, timing, measured, recordedRates, tasks.stream().limit(count).toList(), correlations.stream().limit(count).toList(),
+        balances.stream().limit(count).toList(), checkpointLoop, parametersDigest, attributes, overview, weightsDigest);
+  }
+
+  /**
    * The name of a neuron in figures: its number, from 1, and, as far as they are known, its name in the recording, its area, and whether it
    * was held out or is hidden.
    */
   public String name(int neuron) {
     String number = Integer.toString(neurons[neuron] + 1);
-    String id = attributes.textOr(ID, neurons[neuron], number);
+    DisplayNames labels = new DisplayNames(attributes);
     String area = attributes.textOr(AREA, neurons[neuron], "");
     String role = attributes.textOr(NeuronRole.COLUMN, neurons[neuron], "");
     boolean hidden = role.equals(NeuronRole.HIDDEN);
-    boolean ownNames = !hidden && attributes.has(ID) && Arrays.stream(RecordedUnits.of(attributes).neurons())
-        .anyMatch(row -> !attributes.text(ID, row).equals("" + (row + 1)));
+    boolean ownNames =
+        !hidden && (attributes.has(ID) || attributes.has(DisplayNames.NAME)) && Arrays.stream(RecordedUnits.of(attributes).neurons())
+            .anyMatch(row -> !labels.of(row, "" + (row + 1)).equals("" + (row + 1)));
     String known =
-        Stream.of(ownNames ? "unit " + id : "", area, hidden || role.equals(NeuronRole.HELD_OUT) ? role : "")
+        Stream
+            .of(ownNames ? "unit " + labels.of(neurons[neuron], number) : "", area, hidden || role.equals(NeuronRole.HELD_OUT) ? role : "")
             .filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
     return "neuron " + number + (known.isEmpty() ? "" : " (" + known + ")");
   }
