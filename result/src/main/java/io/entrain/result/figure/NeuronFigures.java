@@ -134,9 +134,10 @@ record NeuronFigures(TestResults results, @Nullable ComparedRates heldOut, int t
       }
     }
     Axis rows = Axis.rows("trial", results.trials());
+    String origin = ofTask ? "start of trial" : "end of stimulus";
     List<Series> series = List.of(
         Series.line("", Colours.BLACK, x.build().toArray(), y.build().toArray()).withWidth(NOISY_LINE_PT),
-        Series.segment("end of stimulus", Colours.BLUE, clock.time(0), rows.lower(), clock.time(0), rows.upper()).thin());
+        Series.segment(origin, Colours.BLUE, clock.time(0), rows.lower(), clock.time(0), rows.upper()).thin());
     return new Panel(results.name(neuron), clock.axis(), rows, clock.marked(series, task));
   }
 
