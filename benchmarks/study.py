@@ -74,7 +74,8 @@ def published(tree: Path, _: Path, work: Path) -> Dict[str, Cost]:
     cores = len(os.sched_getaffinity(0))
     rest = Cost(init.seconds + train.seconds + test.seconds - left_out,
                 init.processor + train.processor + test.processor - left_out * cores)
-    return {"init": init, "train": train, "test": test, "initial pass": Cost(initial_pass, initial_pass * cores), "all, without loop and initial pass": rest}
+    passing = Cost(initial_pass, initial_pass * cores)
+    return {"init": init, "train": train, "test": test, "initial pass": passing, "all, without loop and initial pass": rest}
 
 
 def trials(tree: Path, session: Path, work: Path) -> Dict[str, Cost]:
