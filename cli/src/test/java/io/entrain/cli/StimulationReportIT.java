@@ -73,6 +73,20 @@ class StimulationReportIT {
     assertThat(page.problems()).isEmpty();
   }
 
+  /** The unit fires up to 60 Hz, and 120 Hz in the light. */
+  @Test
+  void shouldNotFlattenAUnitByAStimulationThatIsNotShown() {
+    String unit = "[...data.test.responses.neurons, ...data.test.responses.others].find(each => each.label === 'cell1')";
+    assertThat(Double.parseDouble(page.evaluate("highestShown(" + unit + ", 0).toFixed(1)"))).isBetween(40.0, 90.0);
+    assertThat(Double.parseDouble(page.evaluate("highestShown(" + unit + ", 1).toFixed(1)"))).isGreaterThan(100);
+  }
+
+  @Test
+  void shouldNameNoImpossibleShareOfATarget() {
+    assertThat(page.evaluate("[4.15, -19.76].map(explainedText).join()")).contains("within the noise", "none").doesNotContain("%");
+    assertThat(text("#activity option")).contains("training target");
+  }
+
   @Test
   void shouldDrawEachUnstimulatedUnitBesideTheLineOfEqualChanges() {
     assertThat(page.count("#stimulations svg svg circle")).isEqualTo(UNITS / 2);

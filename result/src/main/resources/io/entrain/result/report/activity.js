@@ -15,6 +15,10 @@ const Raster = ({ title, trials, from, to, marks }) => {
 /** Rates of a neuron over time. `text`: a byte for each time, 0 to 254 up to the highest rate of the neuron, 255 if it is not known. */
 const ratesOf = (text, highest) => Array.from(atob(text), byte => byte.charCodeAt(0) === 255 ? null : byte.charCodeAt(0) / 254 * highest);
 
+/** The correction for noise can give any share if a target hardly varies. */
+const explainedText = share => share == null ? "" : share > 1 ? ", equal to its training target within the noise of the trials"
+  : `, ${share < 0 ? "none" : percent(share)} of its training target explained`;
+
 /** Recorded and model rates of a neuron; current and spikes, too, if it is one of the tested neurons. */
 const Activity = ({ chosen, choose }) => {
   const { traces, rates, recorded, neurons, trials, targets } = data.test;
@@ -43,10 +47,7 @@ const Activity = ({ chosen, choose }) => {
   }), [trace]);
   const events = { ...(recorded ? {} : { "end of the stimulus": data.test.tasks.map(() => 0) }), ...recorded?.events };
   const marks = task => Object.values(events).map(times => times[task]);
-  const explained = neuron => {
-    const row = neurons?.neuron.indexOf(neuron) ?? -1;
-    return neurons?.explained[row] == null ? "" : `, ${percent(neurons.explained[row])} of its training target explained`;
-  };
+  const explained = neuron => explainedText(neurons?.explained[neurons.neuron.indexOf(neuron)]);
   const name = neuron => traces.neurons.find(each => each.neuron === neuron)?.name ?? `neuron ${neuron}`;
   const all = [...new Set([...traces.neurons, ...rates.neurons].map(each => each.neuron))];
   const untraced = trace ? Array.from({ length: data.neurons }, (_, index) => index + 1)

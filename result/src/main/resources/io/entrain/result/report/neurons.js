@@ -59,7 +59,8 @@ const Neurons = ({ chosen, choose }) => {
   const sortBy = name => { setSort({ by: name, down: sort.by === name && !sort.down }); setPage(0); };
   return html`<section id="neurons"><h2>Neurons</h2>
     <p class="soft">How much of the variance of its training target each neuron explains, and the correlation of its mean current with the target,
-      over all conditions${withoutStimulation()}. A link shows the activity of its neuron.
+      over all conditions${withoutStimulation()}. The first is corrected for the noise of the trials, so it can lie far outside of 0 to 100 % if the
+      target hardly varies. A link shows the activity of its neuron.
       ${neurons.all > neurons.neuron.length && ` ${neurons.neuron.length} of ${neurons.all} neurons are listed, from all ranks.`}</p>
     ${neurons.explained.length > 0 && html`<${Histogram} values=${neurons.explained} />`}
     <div class="scroll"><table class="data list sorted">

@@ -18,7 +18,7 @@ const ScoreBars = ({ kind, rows, all = rows.length, baseline = "denoised baselin
         <i class="model" style=${{ width: at(row.network) }}></i><b style=${{ left: at(row.baseline) }}></b></span>
       <span>${fixed(row.network, 0)}${row.error ? ` ± ${fixed(row.error, 0)}` : ""}</span><span class="soft">(${fixed(row.baseline, 0)})</span>`)}</div>
     <p class="soft">In %: the network, and as a line and in parentheses the ${baseline}.
-      ${worst.length < all && ` ${worst.length} of ${all} are shown.`}${rows.length < all && ` Too noisy for a score: ${all - rows.length}.`}</p>
+      ${worst.length < all && ` ${worst.length} of ${all} are shown.`}${rows.length < all && ` Too uncertain to be drawn: ${all - rows.length}.`}</p>
   </figure>`;
 };
 
@@ -82,6 +82,10 @@ const FitOverview = ({ children }) => {
       again: <code>entrain compare DIR RECORDING</code></p>`}</section>`;
 };
 
+/** The conditions of a unit share their axis, but a stimulation that is not shown must not flatten the curves. */
+const highestShown = (unit, task) => Math.max(0, ...[unit.held_out, unit.model]
+  .flatMap(tasks => [...tasks.slice(0, data.test.scored_tasks), tasks[task]]).map(text => Math.max(0, ...ratesOf(text, unit.highest))));
+
 const UnitResponse = ({ rank, unit, task }) => {
   const { responses: { columns }, traces } = data.test;
   const lines = useMemo(() => {
@@ -92,7 +96,7 @@ const UnitResponse = ({ rank, unit, task }) => {
   const known = cell => cell === "" ? null : Number(cell);
   const share = cell => percent(known(cell));
   const score = hasSignal(unit) ? `R² ${share(unit.explained)} (PSTH ${share(unit.psth_explained)})` : "too noisy for an R²";
-  return html`<${Chart} key=${`${unit.neuron} ${task}`} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, 1.05 * unit.highest || 1]}
+  return html`<${Chart} key=${`${unit.neuron} ${task}`} lines=${lines} x=${timeLabel()} y="rate (Hz)" range=${[0, 1.05 * highestShown(unit, task) || 1]}
     title=${`${withTask(`${rank}: ${unitName(unit)}`, task)}\nr = ${fixed(known(unit.correlation), 2)}, ${score}`}
     marks=${eventTimes(task).map(time => time + startMs())} height=${190} />`;
 };
@@ -110,7 +114,7 @@ const Examples = () => {
   const own = listed.find(unit => String(unit.neuron) === chosen);
   const units = own ? [[own, "Chosen"]] : [...examples].filter(([unit]) => unit);
   return html`<section id="examples"><h2>Example units</h2>
-    <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")},
+    <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")} with a score,
       without the best and the worst tenth. The scores cover all conditions${withoutStimulation()}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
       It is left out if the noise ceiling of the unit is below ${MIN_CEILING}.</p>
     <div class="bar"><${ConditionChoice} task=${task} choose=${setTask} />
