@@ -226,22 +226,21 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     }
     for (int column = first; column < Math.min(first + COLUMNS, n); column += PackedTriangle.ROWS) {
       if (column == PackedTriangle.pairedRows(n)) {
-        copyElements(p, shift, n, pending, at, column, row, end, columns, row);
+        copyElements(p, shift, n, pending, at, column, row, end, columns);
       } else {
         for (int lane = 0; lane < LANES; lane += SPECIES.length()) {
-          copyTwoColumns(p, shift, n, pending, at + lane, column, row, end, columns, lane);
+          copyTwoColumns(p, shift + lane, n, pending, at + lane, column, row, end, columns);
         }
         if (row <= column && column < end) {
-          copyElements(p, shift, n, pending, at, column, column, column + PackedTriangle.ROWS, columns, row);
-          copyElements(p, shift, n, pending, at, column + 1, column, column + PackedTriangle.ROWS, columns, row);
+          copyElements(p, shift, n, pending, at, column, row, end, columns);
+          copyElements(p, shift, n, pending, at, column + 1, row, end, columns);
         }
       }
     }
   }
 
-  /** Copies two columns whose rows are a pair, except for the elements of this pair at the diagonal. */
-  private static void copyTwoColumns(
-      float[] p, int shift, int n, float[] pending, int q, int column, int row, int end, float[] columns, int lane) {
+  /** Copies two columns whose rows are a pair, except for the elements of this pair at the diagonal. Shift and q include the lane. */
+  private static void copyTwoColumns(float[] p, int shift, int n, float[] pending, int q, int column, int row, int end, float[] columns) {
     int r = q + n * LANES;
     int s = r + n * LANES;
     int t = s + n * LANES;
@@ -255,10 +254,10 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     FloatVector s1 = fromArray(SPECIES, pending, s + own + LANES).mul(minus);
     FloatVector t0 = fromArray(SPECIES, pending, t + own).mul(minus);
     FloatVector t1 = fromArray(SPECIES, pending, t + own + LANES).mul(minus);
-    int target = column % COLUMNS * LANES - row * WIDTH + lane;
+    int target = column % COLUMNS * LANES - row * WIDTH + shift % LANES;
     for (int a = row; a < Math.min(end, column); a++) {
-      int left = shift + FloatPackedKernel.index(n, column, a) + lane;
-      int right = shift + FloatPackedKernel.index(n, column + 1, a) + lane;
+      int left = shift + FloatPackedKernel.index(n, column, a);
+      int right = shift + FloatPackedKernel.index(n, column + 1, a);
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
       FloatVector sa = fromArray(SPECIES, pending, s + a * LANES);
@@ -267,7 +266,7 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
       t1.fma(ta, s1.fma(sa, r1.fma(ra, q1.fma(qa, fromArray(SPECIES, p, right))))).intoArray(columns, target + a * WIDTH + LANES);
     }
     for (int a = Math.max(row, column + PackedTriangle.ROWS); a < end; a++) {
-      int element = shift + FloatPackedKernel.index(n, a, column) + lane;
+      int element = shift + FloatPackedKernel.index(n, a, column);
       int next = element + PackedTriangle.toOddColumn(n, a) * LANES;
       FloatVector qa = fromArray(SPECIES, pending, q + a * LANES);
       FloatVector ra = fromArray(SPECIES, pending, r + a * LANES);
@@ -278,9 +277,11 @@ final class FloatVectorPackedKernel implements FloatPackedKernel {
     }
   }
 
-  /** Copies the elements of a column from one row to another. {@code row}: first row in {@code columns}. */
-  private static void copyElements(
-      float[] p, int shift, int n, float[] pending, int at, int column, int from, int to, float[] columns, int row) {
+  /** Copies what {@link #copyTwoColumns} leaves of a column: its two elements at the diagonal, or all if it belongs to no pair. */
+  private static void copyElements(float[] p, int shift, int n, float[] pending, int at, int column, int row, int end, float[] columns) {
+    boolean paired = column < PackedTriangle.pairedRows(n);
+    int from = paired ? column - column % PackedTriangle.ROWS : row;
+    int to = paired ? from + PackedTriangle.ROWS : end;
     for (int a = from; a < to; a++) {
       int element = shift + FloatPackedKernel.index(n, Math.max(a, column), Math.min(a, column));
       int target = (a - row) * WIDTH + column % COLUMNS * LANES;
