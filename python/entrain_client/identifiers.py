@@ -74,7 +74,8 @@ def by_id(ids: Union[int, str, Iterable[Any]]) -> np.ndarray:
     """Names units by the ids that they have in the recording. Without this, numbers are the indices of neurons, from 0.
 
     ``ids``: one id, or several. The arrays ``unit_ids`` and the columns ``unit_id`` of this package are marked in this way already, until
-    they are converted to lists or to pandas, or passed through functions such as ``np.unique`` and ``np.concatenate``.
+    they are converted to lists or to pandas, or passed through functions such as ``np.unique`` and ``np.concatenate``. If the ids
+    are numbers and the units also have names, a text such as ``"1"`` means a name.
 
     >>> network.perturb(silence=entrain.by_id([55, 8]))
     """

@@ -1,5 +1,6 @@
 """Finds units by their ids: those that a user selects, and those that a table describes."""
 
+from collections import Counter
 from dataclasses import replace
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Union
 
@@ -57,8 +58,21 @@ def _complete(name: str, selection: Array) -> np.ndarray:
 
 
 def _of_ids(name: str, wanted: List[Any], ids: np.ndarray, names: Optional[np.ndarray]) -> np.ndarray:
-    known = ids if names is None or not set(map(labels.key, ids)).isdisjoint(map(labels.key, wanted)) else names
+    known = names if names is not None and _are_names(name, wanted, ids, names) else ids
     return np.fromiter(dict.fromkeys(positions(wanted, known, f"{name}: the network has no units with the ids")), int)
+
+
+def _are_names(name: str, wanted: List[Any], ids: np.ndarray, names: np.ndarray) -> bool:
+    """Whether these labels mean names: none of them is an id, or they are texts such as "1", and one is a name while ids are numbers."""
+    keys = set(map(labels.key, wanted))
+    uses = Counter(map(labels.key, names))
+    texts_beside_numbers = ids.dtype.kind in "iuf" and all(isinstance(label, str) for label in wanted)
+    if not keys.isdisjoint(map(labels.key, ids)) and (not texts_beside_numbers or keys.isdisjoint(uses)):
+        return False
+    repeated = [label for label in wanted if uses[labels.key(label)] > 1]
+    if repeated:
+        raise EntrainError(f"{name}: several units have the name {listed(repeated)}; give their ids")
+    return True
 
 
 def _ids_in(name: str, found: Form) -> Optional[List[Any]]:

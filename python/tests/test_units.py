@@ -41,6 +41,18 @@ class LabelsTest(unittest.TestCase):
         named = Alignment(names=np.array(["ch1a", "unit 7", "twin", "twin"]))
         self.assertEqual(named.unit_labels(np.array([1, 0, 3, 4]), np.array([1, 0, 3, -1])).tolist(), ["7", "ch1a", "twin [3]", "-1"])
 
+    def test_should_take_a_text_for_a_name_even_if_it_looks_like_an_id(self) -> None:
+        named = Alignment(ids=np.arange(4), names=np.array(["1", "2", "3a", "3b"]))
+        given = [entrain.by_id(["1"]), entrain.by_id(["2", "3a"]), entrain.by_id([1, 2]), entrain.by_id(["0"])]
+        self.assertEqual([named.indices("silence", each, 4).tolist() for each in given], [[0], [1, 2], [1, 2], [0]])
+        with self.assertRaisesRegex(entrain.EntrainError, "no units with the ids 0"):
+            named.indices("silence", entrain.by_id(["0", "1"]), 4)
+
+    def test_should_refuse_a_name_of_several_units(self) -> None:
+        named = Alignment(ids=np.arange(3), names=np.array(["single", "twin", "twin"]))
+        with self.assertRaisesRegex(entrain.EntrainError, "several units have the name twin"):
+            named.indices("silence", entrain.by_id(["twin"]), 3)
+
 
 class UnitsTest(unittest.TestCase):
     folder: Path
