@@ -145,7 +145,7 @@ const Entrance = ({ problem, enter }) => {
   return html`<h1>Entrain</h1><${Problem} text=${problem} />
     <form class="bar" onSubmit=${submit}><label>Token <input name="token" type="password" autocomplete="off" required autofocus /></label>
       <button>Log in</button></form>
-    <p class="soft">The token is in the file <code>~/.entrain/token</code> of the nodes. <code>entrain link</code> prints a link that logs you in.</p>`;
+    <p class="soft">The token is in the token file of the nodes, by default <code>~/.entrain/token</code>. <code>entrain link</code> prints a link that logs you in.</p>`;
 };
 
 /** Shows the cluster to who is logged in. */
@@ -240,7 +240,7 @@ const Overview = ({ close }) => {
   };
   /** Handles an error. A request that the node refuses for its session leads to the login; `show` gets the reason of any other. */
   const failure = show => error => error.status !== 401 ? show(reason(error))
-    : close(admitted.current ? "The session has ended, or its token was removed." : "");
+    : close(admitted.current ? "The session has ended: it has expired, the leading node was restarted, or its token was removed." : "");
   const refresh = () => read().catch(failure(() => {})); // The stream fails, too, and says why.
   useEffect(() => {
     if (!chosen) {
