@@ -213,6 +213,9 @@ record TrialTimes(Recording recording, String event, double[] zeroS, Window wind
           ? String.format(Locale.ROOT, "the time axis of each trial goes from %.6g s to %.6g s", recording.firstS(), recording.lastS())
           : "the spikes are listed by trial, on clocks that show 0 at start_time";
     }
+    if (Double.isNaN(recording.firstS())) {
+      return "no unit has any spike";
+    }
     DoubleSummaryStatistics events = Arrays.stream(Vectors.select(zeroS, trials)).summaryStatistics();
     return String.format(
         Locale.ROOT,

@@ -86,6 +86,13 @@ class ConverterTest {
     assertThat(notes(session, new Window(0, 3))).singleElement().asString().contains("before 0.50 s or after 2.49 s");
   }
 
+  @Test
+  void shouldSayThatThereAreNoSpikesInPlaceOfBlamingTheClock() {
+    AttributeTable trials = AttributeTable.ofRows(2).with(Trials.START, new double[] {10, 20});
+    Recording session = new SpikeRecording(AttributeTable.ofRows(1), new Trials(trials), new double[0], new int[] {0, 0});
+    assertThatThrownBy(() -> notes(session, new Window(0, 1))).hasMessageEndingWith("no unit has any spike");
+  }
+
   private static List<String> notes(Recording session, Window window) {
     return Note.texts(
         Converter.convert(session, settings(Optional.of(window), Optional.empty(), List.of(), 1), "{}", ProgressListener.NONE).notes());
