@@ -167,10 +167,10 @@ class IntracellularTest(WithNetworks):
     def test_should_cross_the_threshold_at_the_spikes_and_change_none_of_them(self) -> None:
         network = self.network(tasks=2)
         spikes = network.simulate(3, seed=1, record=np.arange(N)[::-1])
-        trial, time, column = np.nonzero(spikes.intracellular.potential[:, :-1] > 1)
+        trial, time, column = np.nonzero(spikes.intracellular.potential > 1)
         crossings = sorted(zip(trial, spikes.intracellular.times_s[time], spikes.intracellular.neurons[column]))
         self.assertGreater(len(crossings), 20)
-        self.assertEqual(crossings, [each for each in zip(spikes.trial, spikes.times_s, spikes.neuron) if each[1] > 0])
+        self.assertEqual(crossings, list(zip(spikes.trial, spikes.times_s, spikes.neuron)))
         self.assertEqual(spikes.intracellular.conditions, spikes.conditions)
         np.testing.assert_array_equal(network.simulate(3, seed=1).times_s, spikes.times_s)
         self.assertRaisesRegex(entrain.EntrainError, "no such file", network.results().intracellular)
