@@ -38,6 +38,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Browser.Kind.class)
 class ClusterPageIT {
   private static final int MANY = 100_000;
+  /** The page shows only some points of a curve with more loops. */
+  private static final int MOST_UNTHINNED = 2000;
 
   @Parameter
   Browser.Kind kind;
@@ -243,14 +245,15 @@ class ClusterPageIT {
 
   @Test
   void shouldShowEachLoopOnceAfterTheConnectionWasCut() throws IOException, InterruptedException {
-    run("submit", "data", "-n", MANY);
     try (Cable cable = new Cable(URI.create(address).getPort()); Browser page = open("http://127.0.0.1:" + cable.port(), "n1 (leads)")) {
+      run("submit", "data", "-n", MOST_UNTHINNED);
+      page.awaitText(" of " + MOST_UNTHINNED);
       page.click("data");
       page.await("data.curve.loops > 3");
       cable.cut();
       page.awaitText("Entrain does not answer");
       int before = Integer.parseInt(page.evaluate("data.curve.loops"));
-      page.await("data.curve.loops > " + (before + 5));
+      page.await("data.curve.loops >= " + Math.min(before + 6, MOST_UNTHINNED));
       String[] shown = page.evaluate("data.curve.loops + ':' + data.curve.loop_s.x.join()").split(":");
       assertThat(shown[1]).isEqualTo(loops(Integer.parseInt(shown[0])));
     }
