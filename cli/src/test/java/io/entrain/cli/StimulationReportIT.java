@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.entrain.result.Words;
+import io.entrain.training.metrics.TestResults;
+import io.entrain.training.metrics.TestResultsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,5 +104,13 @@ class StimulationReportIT {
   void shouldLeaveTheLightOutOfTheFindingsOfATest() throws IOException {
     JsonNode result = new ObjectMapper().readTree(CommandRun.succeed("test", network, "-n", 20, "--no-plot", "--output", "json"));
     assertThat(result.at("/document/findings").toString()).contains(Words.wholePercent(result.findValue("explained").asDouble()));
+  }
+
+  @Test
+  void shouldLeaveTheLightOutOfTheFitOfATestThatWasSavedElsewhere(@TempDir Path saved) {
+    CommandRun.succeed("test", network, "-n", 2, "--save-in", saved);
+    TestResults results = TestResultsFile.read(saved.resolve(TestResultsFile.NAME));
+    assertThat(results.tasks()).hasSize(2);
+    assertThat(results.undisturbed().tasks()).hasSize(1);
   }
 }

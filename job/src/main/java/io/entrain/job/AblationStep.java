@@ -42,7 +42,7 @@ public record AblationStep(ExperimentDirectory directory, RecordingFile recordin
     if (!scored || RecordedUnits.of(config).count() != recording.session().neurons().rows()) {
       return Optional.empty();
     }
-    int conditions = test.tasks().size() - ExperimentFiles.stimulations(directory.path()).size();
+    int conditions = test.scored().undisturbed();
     SpikeTrains tested =
         SpikeTrains.read(directory.path().resolve(SpikeFormat.SONATA.fileName())).firstTasks(conditions);
     double[] ratesPerMs = RescaledPsths.ratesPerMs(tested);

@@ -24,7 +24,7 @@ final class TestDocument {
   private TestDocument() {}
 
   static Document of(TestJob.Result result) {
-    TestResults results = result.results().undisturbed(result.stimulations());
+    TestResults results = result.results().undisturbed();
     List<TestCorrelations> tasks = results.correlations();
     int loop = results.checkpointLoop();
     double meanHz = Vectors.mean(results.tasks(), TestResults.Task::meanRateHz);
@@ -41,7 +41,7 @@ final class TestDocument {
         "%s, the mean currents follow their targets with r = %s.".formatted(
             loop == 0 ? "Before training" : "After " + Words.counted(loop, "loop"),
             Words.number("%.2f", Vectors.mean(tasks, task -> Summary.of(task.meanOfTrials()).mean()))),
-        result.stimulations().isEmpty() ? "" : "means over the conditions without a stimulation");
+        results.tasks().size() == result.results().tasks().size() ? "" : "means over the conditions without a stimulation");
     document.finding(
         "Single trials", "r = " + Words.number("%.2f", Vectors.mean(tasks, task -> Summary.of(task.singleTrials()).mean())), Tone.PLAIN,
         "mean over neurons and trials");

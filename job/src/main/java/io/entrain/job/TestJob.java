@@ -7,8 +7,6 @@ import io.entrain.config.loading.ParameterSnapshot;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.files.Directories;
 import io.entrain.files.IoFailures;
-import io.entrain.fit.method.FitMethod;
-import io.entrain.recordings.Stimulation;
 import io.entrain.recordings.signal.SignalSource;
 import io.entrain.request.IntracellularOptions;
 import io.entrain.request.NeuronList;
@@ -18,7 +16,6 @@ import io.entrain.result.Document;
 import io.entrain.training.TestOptions;
 import io.entrain.training.checkpoint.RestorePoint;
 import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.metrics.InputBalance;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
@@ -49,8 +46,8 @@ public final class TestJob {
 
   /** What was measured, and the files that have it. {@code outputs}: empty if the network has no readout. */
   public record Result(
-      TestResults results, Optional<ReadoutTrials> outputs, List<Path> files, List<Warning> warnings, Signals signals,
-      List<Stimulation> stimulations) implements JobEvent {
+      TestResults results, Optional<ReadoutTrials> outputs, List<Path> files, List<Warning> warnings, Signals signals)
+      implements JobEvent {
 
     public Document document() {
       return TestDocument.of(this);
@@ -105,11 +102,10 @@ public final class TestJob {
     TestResults results = HardwareChoice.run(
         backend, hardware -> inputs.on(hardware, reporter.context()).test(options, folder, hold, reporter, reporter),
         reporter.context());
-    Signals usual = FitMethod.of(directory.loaded().experiment()).learnsMeanResponses() ? Signals.NONE : Signals.LEARNED;
+    Signals usual = results.scored().haveSignals() ? Signals.LEARNED : Signals.NONE;
     Signals signals = request.signals.isEmpty() ? usual : Signals.NEW;
     return new Result(
-        results, outputs.map(OutputRecorder::trials), names.stream().map(folder::resolve).toList(), reporter.warnings(), signals,
-        ExperimentFiles.stimulations(directory.path()));
+        results, outputs.map(OutputRecorder::trials), names.stream().map(folder::resolve).toList(), reporter.warnings(), signals);
   }
 
   /** The currents onto the hidden neurons, or onto the others. */

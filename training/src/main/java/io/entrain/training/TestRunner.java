@@ -24,6 +24,7 @@ import io.entrain.training.metrics.CountCorrelations;
 import io.entrain.training.metrics.FiringRate;
 import io.entrain.training.metrics.IntracellularRecorder;
 import io.entrain.training.metrics.RecordedUnits;
+import io.entrain.training.metrics.ScoredTasks;
 import io.entrain.training.metrics.SourceCurrents;
 import io.entrain.training.metrics.SpikeFile;
 import io.entrain.training.metrics.SpikeFormat;
@@ -194,6 +195,7 @@ public final class TestRunner {
         config.dynamics().learning().correlatedCurrent(),
         targetRates.recorded(),
         results,
+        ScoredTasks.in(directory, tasks),
         ofNetwork,
         network.balances(spikeTotals),
         weights.loop(),

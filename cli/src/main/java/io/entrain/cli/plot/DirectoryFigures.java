@@ -57,7 +57,7 @@ public final class DirectoryFigures implements Figures {
     if (tested != null) {
       TestFigures figures = new TestFigures(tested, neurons);
       files.addAll(figures.all(directory));
-      if (tested.recordedRates() && neurons == null && TestFigures.comparesMeans(directory)) {
+      if (tested.recordedRates() && neurons == null && !tested.scored().haveSignals()) {
         files.add(figures.typicalNeurons(directory));
       }
     }

@@ -139,9 +139,7 @@ record FitEvaluation(
   private TestJob.Result test(FitPreparation.Prepared prepared, boolean repeated) {
     if (repeated) {
       List<Path> files = TRIAL_FILES.stream().map(directory.path()::resolve).toList();
-      return new TestJob.Result(
-          TestResultsFile.read(files.getFirst()), Optional.empty(), files, List.of(), TestJob.Signals.NONE,
-          ExperimentFiles.stimulations(directory.path()));
+      return new TestJob.Result(TestResultsFile.read(files.getFirst()), Optional.empty(), files, List.of(), TestJob.Signals.NONE);
     }
     int simulated = ScoringTrials
         .of(

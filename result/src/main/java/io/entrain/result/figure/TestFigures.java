@@ -3,9 +3,7 @@ package io.entrain.result.figure;
 import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.config.ConfigException;
-import io.entrain.config.loading.ConfigLoader;
 import io.entrain.files.SafeText;
-import io.entrain.fit.method.FitMethod;
 import io.entrain.result.Attachment;
 import io.entrain.result.CsvTable;
 import io.entrain.result.Figure;
@@ -13,8 +11,6 @@ import io.entrain.result.Grid;
 import io.entrain.result.Panel;
 import io.entrain.result.table.ScoreTables;
 import io.entrain.result.table.TrialTables;
-import io.entrain.training.experiment.ExperimentDirectory;
-import io.entrain.training.experiment.ExperimentFiles;
 import io.entrain.training.metrics.SmoothedRates;
 import io.entrain.training.metrics.TestResults;
 import io.entrain.training.readout.OutputExamples;
@@ -58,15 +54,9 @@ public final class TestFigures {
     drawn = neurons == null && shown.length > 0 ? SmoothedRates.bestFirst(results, positions(results, shown)) : listed;
   }
 
-  /** Whether means over the trials of a test can be compared with targets. With signals, each trial has its own. */
-  public static boolean comparesMeans(Path directory) {
-    return !ExperimentDirectory.isInitialised(directory)
-        || FitMethod.of(ConfigLoader.inspect(directory).experiment()).learnsMeanResponses();
-  }
-
   /** All files of the test in a data directory. */
   public List<Attachment> all(Path directory) {
-    boolean means = comparesMeans(directory);
+    boolean means = !results.scored().haveSignals();
     Optional<OutputExamples> outputs = OutputsFile.examples(directory);
     boolean ofTask = outputs.filter(OutputExamples::ofTask).isPresent();
     List<Attachment> files = new ArrayList<>();
@@ -92,7 +82,7 @@ public final class TestFigures {
       files.add(Attachment.table("test-weights", () -> TrialTables.weights(weights)));
     });
     if (means && !results.correlations().isEmpty()) {
-      files.add(Attachment.figure(() -> NetworkFigures.fit(results.undisturbed(ExperimentFiles.stimulations(directory)))));
+      files.add(Attachment.figure(() -> NetworkFigures.fit(results.undisturbed())));
       files.addAll(ScoreTables.of(results));
     }
     if (means) {
@@ -118,9 +108,7 @@ public final class TestFigures {
 
   /** Recorded and model rates of neurons that are neither the best nor the worst fitted ones, in the first scored conditions. */
   public Attachment typicalNeurons(Path directory) {
-    return Attachment.figure(
-        () -> typicalNeuronsWith(
-            results.undisturbed(ExperimentFiles.stimulations(directory)), ComparedRates.heldOut(directory, results).orElse(null)));
+    return Attachment.figure(() -> typicalNeuronsWith(results.undisturbed(), ComparedRates.heldOut(directory, results).orElse(null)));
   }
 
   private Figure typicalNeuronsWith(TestResults scored, @Nullable ComparedRates heldOut) {

@@ -263,7 +263,7 @@ public final class ReportData {
       TestFile known = lastTest;
       if (known == null || !known.path.equals(file) || !known.changed.equals(changed)) {
         known = new TestFile(
-            file, changed, new TestSection(TestResultsFile.read(file), ExperimentFiles.stimulations(directory)).json(directory));
+            file, changed, new TestSection(TestResultsFile.read(file)).json(directory));
         lastTest = known;
       }
       return known.section;

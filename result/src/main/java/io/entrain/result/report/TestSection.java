@@ -9,7 +9,6 @@ import io.entrain.attributes.Indices;
 import io.entrain.comparison.ComparedRates;
 import io.entrain.comparison.SplitPsths;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.recordings.Stimulation;
 import io.entrain.training.metrics.DisplayNames;
 import io.entrain.training.metrics.ExplainedVariance;
 import io.entrain.training.metrics.RecordedUnits;
@@ -46,9 +45,9 @@ final class TestSection {
   private final TestResults results;
   private final TestResults scored;
 
-  TestSection(TestResults results, List<Stimulation> stimulations) {
+  TestSection(TestResults results) {
     this.results = results;
-    scored = results.undisturbed(stimulations);
+    scored = results.undisturbed();
   }
 
   /** {@code directory}: the data directory, whose comparison may belong to the test. */

@@ -8,6 +8,7 @@ import io.entrain.config.SynapticCurrent;
 import io.entrain.training.metrics.GroupWeights;
 import io.entrain.training.metrics.NetworkOverview;
 import io.entrain.training.metrics.PopulationRates;
+import io.entrain.training.metrics.ScoredTasks;
 import io.entrain.training.metrics.TestResults;
 import java.util.Base64;
 import java.util.List;
@@ -26,8 +27,8 @@ class OverviewSectionTest {
     float[][][] rates = IntStream.range(0, tasks).mapToObj(_ -> rising).toArray(float[][][]::new);
     TestResults results =
         new TestResults(
-            new int[] {0}, new TestResults.Timing(ROWS, 1, 0, 1), SynapticCurrent.TOTAL, true, List.of(), List.of(), List.of(), 1, "",
-            AttributeTable.ofRows(0), NetworkOverview.NONE, "");
+            new int[] {0}, new TestResults.Timing(ROWS, 1, 0, 1), SynapticCurrent.TOTAL, true, List.of(), new ScoredTasks(0, false),
+            List.of(), List.of(), 1, "", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
     return OverviewSection.population(results, new PopulationRates(new int[] {4, 5, 6}, rates, rates), most);
   }
 

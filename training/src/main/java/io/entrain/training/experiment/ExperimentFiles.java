@@ -24,6 +24,7 @@ import io.entrain.network.NeuronTable;
 import io.entrain.network.SynapseTable;
 import io.entrain.recordings.RecordedTrials;
 import io.entrain.recordings.Stimulation;
+import io.entrain.training.metrics.ScoredTasks;
 import io.entrain.training.output.OutputCheck;
 import io.entrain.training.output.ResultFiles;
 import java.nio.file.Files;
@@ -81,8 +82,8 @@ public final class ExperimentFiles {
   public static final String RATES = "rates.h5";
   static final String TRANSFER = "transfer.h5";
   static final String FEED_FORWARD_RATES = "rateX.h5";
-  static final String STIMULATIONS = "stimulation.h5";
-  static final String SIGNALS = "signals.h5";
+  static final String STIMULATIONS = ScoredTasks.STIMULATIONS_FILE;
+  static final String SIGNALS = ScoredTasks.SIGNALS_FILE;
   public static final String READOUT = "readout.h5";
   public static final String TRIAL_CURRENTS = "X_trial.h5";
   public static final String RECORDED_VARIABILITY = "recorded-variability.h5";

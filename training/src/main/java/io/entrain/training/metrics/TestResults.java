@@ -4,7 +4,6 @@ import io.entrain.attributes.AttributeTable;
 import io.entrain.attributes.NeuronRole;
 import io.entrain.config.SynapticCurrent;
 import io.entrain.engine.linalg.Vectors;
-import io.entrain.recordings.Stimulation;
 import io.entrain.training.checkpoint.WeightsId;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +21,7 @@ import java.util.stream.Stream;
  * @param measured the current that was recorded
  * @param recordedRates whether target rates were recorded; otherwise Ricciardi's formula predicts them from the target currents
  * @param tasks results of each task; all have the same number of trials
+ * @param scored which of the tasks are compared with their targets
  * @param correlations correlations of all neurons with their targets, for each task; empty if they were not measured, as in older files
  * @param balances excitation and inhibition onto all neurons, for each task; empty if they were not measured, as in older files
  * @param checkpointLoop loop of the checkpoint that was tested; 0 for the untrained network
@@ -35,6 +35,7 @@ public record TestResults(
     SynapticCurrent measured,
     boolean recordedRates,
     List<Task> tasks,
+    ScoredTasks scored,
     List<TestCorrelations> correlations,
     List<InputBalance> balances,
     int checkpointLoop,
@@ -63,11 +64,12 @@ public record TestResults(
    * The tasks without a stimulation, on which a network is scored. In the others, stimulated neurons have no score, and the rest need not
    * have been trained. The overview keeps all tasks.
    */
-  public TestResults undisturbed(List<Stimulation> stimulations) {
-    int count = stimulations.stream().mapToInt(Stimulation::task).min().orElse(tasks.size());
+  public TestResults undisturbed() {
+    int count = scored.undisturbed();
     return new TestResults(
-        neurons, timing, measured, recordedRates, tasks.stream().limit(count).toList(), correlations.stream().limit(count).toList(),
-        balances.stream().limit(count).toList(), checkpointLoop, parametersDigest, attributes, overview, weightsDigest);
+        neurons, timing, measured, recordedRates, tasks.stream().limit(count).toList(), scored,
+        correlations.stream().limit(count).toList(), balances.stream().limit(count).toList(), checkpointLoop, parametersDigest, attributes,
+        overview, weightsDigest);
   }
 
   /**

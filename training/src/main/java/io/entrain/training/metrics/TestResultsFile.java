@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
  * </table>
  *
  * Attributes of the root: {@code trials}, {@code tasks}, {@code steps}, {@code dt_ms}, {@code stim_off_ms}, {@code learn_every_ms}, {@code
- * checkpoint_loop}, {@code weights_digest}, and those of every file ({@link FileHeader}).
+ * checkpoint_loop}, {@code weights_digest}, those of {@link ScoredTasks}, and those of every file ({@link FileHeader}).
  */
 public final class TestResultsFile {
   /** Name of the file in a data directory. */
@@ -118,6 +118,7 @@ public final class TestResultsFile {
           .texts(SOURCE_AREAS, List.copyOf(tasks.getFirst().sources().keySet()));
     }
     InputBalance.write(writer, results.balances());
+    results.scored().addTo(writer);
     results.overview().addTo(writer);
     if (!results.correlations().isEmpty()) {
       addCorrelations(writer, results);
@@ -180,7 +181,7 @@ public final class TestResultsFile {
       WeightsId weights = WeightsId.read(file);
       return new TestResults(
           neurons, timing, measured(file), file.textAttribute(RATE, SOURCE).equals(RECORDED),
-          tasks(file, tasks, trials, neurons.length, timing.steps()), correlations, InputBalance.read(file),
+          tasks(file, tasks, trials, neurons.length, timing.steps()), ScoredTasks.read(file, tasks), correlations, InputBalance.read(file),
           weights.loop(), file.header().parametersDigest(),
           attributes.columns().isEmpty() ? AttributeTable.ofRows(0) : attributes, NetworkOverview.read(file), weights.digest());
     }
@@ -231,7 +232,7 @@ public final class TestResultsFile {
     return file.exists(name) ? Optional.of(file.array(type, name, shape)) : Optional.empty();
   }
 
-  private static int count(Hdf5File file, String attribute) {
+  static int count(Hdf5File file, String attribute) {
     long value = file.integer("/", attribute);
     if (value < 1 || value > Integer.MAX_VALUE) {
       throw new DataFileException(file.path(), "attribute " + attribute + " is " + value, "must be at least 1");

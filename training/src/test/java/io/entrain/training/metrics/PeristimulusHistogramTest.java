@@ -59,6 +59,7 @@ final class PeristimulusHistogramTest {
         SynapticCurrent.TOTAL,
         false,
         List.of(new TestResults.Task(table, table, results, Map.of())),
+        new ScoredTasks(1, false),
         List.of(),
         List.of(),
         0,

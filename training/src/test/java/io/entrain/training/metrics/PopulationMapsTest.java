@@ -22,8 +22,8 @@ class PopulationMapsTest {
             Optional.empty());
     TestResults results =
         new TestResults(
-            new int[] {0}, new TestResults.Timing(300, 0.1, 0, 10), SynapticCurrent.TOTAL, true, List.of(), List.of(), List.of(), 1, "",
-            AttributeTable.ofRows(0), overview, "");
+            new int[] {0}, new TestResults.Timing(300, 0.1, 0, 10), SynapticCurrent.TOTAL, true, List.of(), new ScoredTasks(0, false),
+            List.of(), List.of(), 1, "", AttributeTable.ofRows(0), overview, "");
     return PopulationMaps.of(results, new PopulationRates(new int[] {10, 20, 30}, new float[][][] {model}, new float[][][] {target}));
   }
 

@@ -65,15 +65,15 @@ public final class SyntheticResults {
         IntStream.range(0, tasks).mapToObj(_ -> new InputBalance(new double[] {1.5, Double.NaN}, new double[] {-0.25, Double.NaN}))
             .toList();
     return new TestResults(
-        neurons, timing, SynapticCurrent.TOTAL, recorded, results, correlations, balances, 100, "0123456789abcdef",
-        AttributeTable.ofRows(0), NetworkOverview.NONE, "");
+        neurons, timing, SynapticCurrent.TOTAL, recorded, results, new ScoredTasks(results.size(), false), correlations, balances, 100,
+        "0123456789abcdef", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
   }
 
   /** The same results with other knowledge of the neurons and the network. */
   public static TestResults with(TestResults results, AttributeTable neurons, NetworkOverview overview) {
     return new TestResults(
-        results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), results.correlations(),
-        results.balances(), results.checkpointLoop(), results.parametersDigest(), neurons, overview, "");
+        results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), results.scored(),
+        results.correlations(), results.balances(), results.checkpointLoop(), results.parametersDigest(), neurons, overview, "");
   }
 
   /** Numbers for at least two neurons. */

@@ -92,8 +92,8 @@ final class TestResultsFileTest {
     TestResults results = results();
     TestResults older =
         new TestResults(
-            results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), List.of(), List.of(), 70,
-            "00ff", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
+            results.neurons(), results.timing(), results.measured(), results.recordedRates(), results.tasks(), results.scored(),
+            List.of(), List.of(), 70, "00ff", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
     TestResultsFile.write(file, older);
     assertThat(TestResultsFile.read(file).correlations()).isEmpty();
   }
@@ -171,8 +171,8 @@ final class TestResultsFileTest {
                 Optional.of(new CountCorrelations(0, 0.25)),
                 Optional.empty()));
     return new TestResults(
-        new int[] {3, 1, 4, 15, 9}, timing, SynapticCurrent.PLASTIC, true, tasks, correlations, List.of(), 70, "00ff",
-        AttributeTable.ofRows(0), NetworkOverview.NONE, "");
+        new int[] {3, 1, 4, 15, 9}, timing, SynapticCurrent.PLASTIC, true, tasks, new ScoredTasks(1, true), correlations, List.of(), 70,
+        "00ff", AttributeTable.ofRows(0), NetworkOverview.NONE, "");
   }
 
   private static float[][] table(int rows, AtomicInteger next) {
