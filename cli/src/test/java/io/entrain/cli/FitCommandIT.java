@@ -163,7 +163,7 @@ class FitCommandIT {
     CommandRun.of("convert", recording, converted, "--window", "0s:0.4s");
     CommandRun.of("fit", temporary.resolve("first"), converted, "-n", 2);
     Path parameters = temporary.resolve("first/entrain.conf");
-    assertThat(parameters).content().contains("learn_every = 5 ms");
+    assertThat(parameters).content().contains("learn_every = 2.5 ms");
     Path second = Files.createDirectory(temporary.resolve("second"));
     Files.copy(parameters, second.resolve("entrain.conf"));
     CommandRun run = CommandRun.of("fit", second, converted, "-n", 2);
