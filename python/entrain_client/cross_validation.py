@@ -2,7 +2,7 @@
 
 import os
 from pathlib import Path
-from typing import Any, Dict, List, Optional, Sequence, Union
+from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
 import numpy as np
 
@@ -190,7 +190,8 @@ class CrossValidation:
         >>> study.perturb(silence="area == 'A'", during_s=(0.2, 0.4)).mean.to_pandas()
         """
         first = Path(self.scores.directory[0])
-        with saved_perturbation({"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}, first) as given:
+        settings: Mapping[str, object] = {"ntrials": trials, "silence": silence, "drive": drive, "cut": cut, **options}
+        with saved_perturbation(settings, first) as given, command.holding():
             (result,) = command.run("perturb", self.directory, *command.options(given, joined=True))
         named = alignment.of(first).with_ids
         folds = [

@@ -361,7 +361,7 @@ class Experiment:
         given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, "cut": cut, **options}
         if given.get("each"):
             raise EntrainError("each: call screen(), which returns the matrix of the effects")
-        with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
+        with saved_perturbation(given, self._ready()) as passed, command.holding(), tempfile.TemporaryDirectory() as folder:
             # Spikes and potentials are read later, so they need a folder of the user.
             if passed["signals"] and not any(passed.get(name) for name in ("save_in", "spikes", "record")):
                 passed["save_in"] = folder
@@ -414,7 +414,7 @@ class Experiment:
         >>> network.screen(100, drive=("neuron > 0", 0.5)).plot()
         """
         given: Mapping[str, object] = {"ntrials": trials, "no_plot": True, "silence": silence, "drive": drive, **options, "each": True}
-        with saved_perturbation(given, self._ready()) as passed, tempfile.TemporaryDirectory() as folder:
+        with saved_perturbation(given, self._ready()) as passed, command.holding(), tempfile.TemporaryDirectory() as folder:
             if passed["signals"] and not passed.get("save_in"):
                 passed["save_in"] = folder
             (shown,) = command.run("perturb", self.directory, *command.options(passed, joined=True))

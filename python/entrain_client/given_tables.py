@@ -50,13 +50,10 @@ def saved_sources(directory: Path, given: Mapping[str, Any], network: Optional[P
 
 @contextlib.contextmanager
 def saved_perturbation(given: Mapping[str, Any], network: Path) -> Iterator[Dict[str, object]]:
-    """As ``arguments.perturbation``, with temporary files for a pattern of currents and for a table of perturbations.
-
-    The block holds the results of its commands, as ``command.holding`` does.
-    """
+    """As ``arguments.perturbation``, with temporary files for a pattern of currents and for a table of perturbations."""
     options = arguments.perturbation(given, network)
     pattern, table = options.get("drive_pattern"), options.get("perturbations")
-    with folder_for_arguments() as folder, command.holding():
+    with folder_for_arguments() as folder:
         options = new_trials.saved(options, Path(folder), network)
         if isinstance(pattern, np.ndarray):
             name = "drive" if given.get("drive_pattern") is None else "drive_pattern"

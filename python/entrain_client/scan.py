@@ -182,7 +182,8 @@ def run_scan(directory: Path, trials: Optional[int], name: str, given: Mapping[s
         raise EntrainError("during: a scan takes its periods as during_s, in seconds or as texts such as 'go+100ms'")
     network = scan_request.networks(directory)[0][1]
     with scan_request.table_file(name, given, network) as file:
-        with saved_perturbation({"ntrials": trials, "perturbations": file, "no_plot": True, **options}, network) as passed:
+        settings: Mapping[str, object] = {"ntrials": trials, "perturbations": file, "no_plot": True, **options}
+        with saved_perturbation(settings, network) as passed, command.holding():
             command.follow("perturb", directory, *command.options(passed, joined=True))
             return _read(directory, name, options.get("save_in"))
 

@@ -93,9 +93,10 @@ class ConnectionTest(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, ENTRAIN_HOME=folder):
             with mock.patch.object(cluster, "request", return_value=entrain.Record(id="run")) as requested:
                 run = cluster.submit("only-in-the-root", 1)
+                cluster.submit_perturb("only-in-the-root", 2, silence="neuron <= 100")
                 self.assertRaisesRegex(entrain.EntrainError, "by the engine, which pip installs", cluster.submit, folder, 1)
                 self.assertRaisesRegex(entrain.EntrainError, "by the engine, which pip installs", run.fetch)
-        self.assertEqual([call.args[:2] for call in requested.call_args_list], [("POST", "runs")])
+        self.assertEqual([call.args[:2] for call in requested.call_args_list], [("POST", "runs")] * 2)
 
     def test_follows_no_redirect(self) -> None:
         other, requests = self.server()
