@@ -5,6 +5,7 @@ import io.entrain.config.ExperimentConfig;
 import io.entrain.config.RollingWindow;
 import io.entrain.engine.simulation.Backend;
 import io.entrain.engine.simulation.CorrelationMeter;
+import io.entrain.engine.simulation.DrawnInputs;
 import io.entrain.engine.simulation.LearnedState;
 import io.entrain.engine.simulation.LocalNetworkPart;
 import io.entrain.engine.simulation.RemoteSpikes;
@@ -156,9 +157,14 @@ public final class NetworkTrainer {
       ValidationMeter meter =
           new ValidationMeter(
               RollingWindow.of(config.time()), config.dynamics().learning().correlatedCurrent(), tables.targets(), range);
+      // The noise of antithetic pairs can be measured only between two halves, each of which has whole pairs.
+      boolean paired = planned.validationTrials() > 2 && tables.trialCurrents().isPresent();
       for (int trial = 0; trial < planned.validationTrials(); trial++) {
-        TrialInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables).antithetic(1);
-        cut.run(part, shard, planned.loop(), TrialKind.TEST, inputs, meter);
+        if (paired && trial == 2 * Math.ceilDiv(planned.validationTrials(), 4)) {
+          meter.endFirstHalf(trial);
+        }
+        DrawnInputs inputs = new RandomTrialInputs(config, constants, "validation", trial, tables);
+        cut.run(part, shard, planned.loop(), TrialKind.TEST, paired ? inputs.antithetic(1) : inputs, meter);
       }
       sums = sums.plus(meter.sums(planned.validationTrials(), neuron -> part.learned().inDegree(neuron) > 0 && !tables.isHeld(neuron)));
     }

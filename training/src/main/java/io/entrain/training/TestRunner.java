@@ -40,7 +40,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
@@ -184,7 +183,7 @@ public final class TestRunner {
       List<TimedTrial> ofTask = IntStream.range(0, options.trials()).mapToObj(trial -> trials.get(trial * tasks + first)).toList();
       Map<String, float[][]> means = sources.isEmpty() ? Map.of() : sources.get(task).means();
       results.add(new TestResults.Task(targets(task), targetRates.hz()[task], ofTask.stream().map(TimedTrial::trial).toList(), means));
-      ConditionSums summed = Objects.requireNonNull(sums.get(task));
+      List<ConditionSums> summed = TrialBatch.sumsOf(sums, task, tasks);
       TestCorrelations trained = correlations(task, summed, countCorrelations(ofTask, inputs));
       ofNetwork.add(heldOut.length == 0 ? trained : trained.withHeldOut(summed, heldOut, heldOutRates.hz()[task]));
     }
@@ -216,7 +215,7 @@ public final class TestRunner {
         TrialBatch.of(stream(options.seed()), isAntithetic(), CHOICE_TRIALS, tasks).with(Probes.SPIKES.withSums()), (index, _) -> index,
         (_, index) -> progress.advanced("choosing neurons to show", index + 1, trials));
     List<double[]> fits = IntStream.range(0, tasks)
-        .mapToObj(task -> correlations(task, Objects.requireNonNull(sums.get(task)), Optional.empty()).meanOfTrials()).toList();
+        .mapToObj(task -> correlations(task, TrialBatch.sumsOf(sums, task, tasks), Optional.empty()).meanOfTrials()).toList();
     double[] mean = Vectors.of(
         units.allNeurons(), neuron -> fits.stream().allMatch(task -> Double.isNaN(task[neuron]))
             ? Double.NaN
@@ -228,7 +227,7 @@ public final class TestRunner {
    * The correlations of the neurons whose currents follow their targets all the time. Hidden neurons are not scored. With signals, no
    * neuron is, because the targets of a task are only the mean of those of its trials.
    */
-  private TestCorrelations correlations(int task, ConditionSums sums, Optional<CountCorrelations> counts) {
+  private TestCorrelations correlations(int task, List<ConditionSums> sums, Optional<CountCorrelations> counts) {
     TaskTables tables = experiment.tasks().get(task);
     IntPredicate followers =
         neuron -> tables.signals().isEmpty() && !units.isHidden(neuron) && experiment.isTrained(neuron) && !tables.isHeld(neuron);

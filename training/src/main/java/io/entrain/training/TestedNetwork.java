@@ -222,7 +222,7 @@ public final class TestedNetwork {
    *
    * @param consumer receives each result with the index of its trial, in order and as soon as it is known; on any thread, but one at a
    *     time. The other threads go on with later trials. If they get too far ahead, they are lent to the parallel loops of the consumer
-   * @return the sums of each task in which the probes of a trial ask for them
+   * @return the sums of each task in which the probes of a trial ask for them, for {@link TrialBatch#sumsOf}
    */
   public <T> Map<Integer, ConditionSums> run(TrialBatch batch, Evaluation<T> evaluation, ObjIntConsumer<T> consumer) {
     OrderedResults<T> results = new OrderedResults<>(consumer, Math.max(2 * threads, WAITING_NEURONS / experiment.model().neurons()));

@@ -1,6 +1,7 @@
 package io.entrain.training;
 
 import io.entrain.config.ConfigException;
+import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.engine.simulation.DrawnInputs;
 import io.entrain.engine.simulation.NeuronPerturbation;
 import io.entrain.engine.simulation.ProbedTrial;
@@ -16,7 +17,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +133,11 @@ public record TrialBatch(String stream, boolean antithetic, List<Setting> settin
     return Arrays.stream(first).mapToObj(index -> new ProbedTrial.Twins(index, counts[index])).toList();
   }
 
+  /** The sums of a task among those of a run: one, or with antithetic pairs those of its odd and its even trials, which are independent. */
+  static List<ConditionSums> sumsOf(Map<Integer, ConditionSums> all, int task, int tasks) {
+    return Stream.of(all.get(task), all.get(tasks + task)).filter(Objects::nonNull).toList();
+  }
+
   /** All trials for a simulator. The list computes a trial when it is asked for it, since trials with signals have their own tables. */
   public List<ProbedTrial> probed(Experiment experiment) {
     List<ProbedTrial.Twins> twins = twins();
@@ -138,7 +146,9 @@ public record TrialBatch(String stream, boolean antithetic, List<Setting> settin
       public ProbedTrial get(int index) {
         Trial trial = trials.get(index);
         NeuronTable targets = experiment.tasks().get(trial.task).targets();
-        return new ProbedTrial(definition(experiment, trial), settings.get(trial.setting).probes, trial.task, targets, twins.get(index));
+        int tasks = experiment.tasks().size();
+        int sums = antithetic ? trial.number % (PAIR_DISTANCE * tasks) : trial.task;
+        return new ProbedTrial(definition(experiment, trial), settings.get(trial.setting).probes, sums, targets, twins.get(index));
       }
 
       @Override

@@ -5,6 +5,7 @@ import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.input.TargetCorrelation;
 import io.entrain.network.NeuronTable;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
@@ -36,7 +37,8 @@ public record TestCorrelations(
    *
    * @param ratesHz [row][neuron of {@code neurons}]
    */
-  public TestCorrelations withHeldOut(ConditionSums sums, int[] neurons, float[][] ratesHz) {
+  public TestCorrelations withHeldOut(List<ConditionSums> parts, int[] neurons, float[][] ratesHz) {
+    ConditionSums sums = total(parts);
     int rows = sums.currents().length;
     double[][] currents = new double[neurons.length][rows];
     double[][] rates = new double[neurons.length][rows];
@@ -67,9 +69,12 @@ public record TestCorrelations(
   /**
    * The correlations of the neurons that are {@code trained}, with those of their {@code counts}.
    *
+   * @param parts the sums of independent trials; or those of two independent halves, whose own trials may depend on each other
    * @param targets those with which the currents of the sums were compared
    */
-  public static TestCorrelations of(ConditionSums sums, NeuronTable targets, IntPredicate trained, Optional<CountCorrelations> counts) {
+  public static TestCorrelations of(
+      List<ConditionSums> parts, NeuronTable targets, IntPredicate trained, Optional<CountCorrelations> counts) {
+    ConditionSums sums = total(parts);
     double[][] currents = Arrays.stream(sums.currents()).map(row -> Arrays.stream(row).asDoubleStream().toArray()).toArray(double[][]::new);
     double[] meanOfTrials = new TargetCorrelation(targets).with(currents);
     double[] singleTrials = new double[meanOfTrials.length];
@@ -79,28 +84,39 @@ public record TestCorrelations(
       singleTrials[neuron] = measured ? sums.correlations()[neuron] / ConditionSums.UNITS_PER_CORRELATION / trials : Double.NaN;
       meanOfTrials[neuron] = measured ? meanOfTrials[neuron] : Double.NaN;
     }
-    Optional<ExplainedVariance> explained = sums.trials() > 1 ? Optional.of(explained(sums, targets, trained)) : Optional.empty();
+    Optional<ExplainedVariance> explained = sums.trials() > 1 ? Optional.of(explained(parts, targets, trained)) : Optional.empty();
     return new TestCorrelations(singleTrials, meanOfTrials, explained, counts, Optional.empty());
   }
 
-  private static ExplainedVariance explained(ConditionSums sums, NeuronTable targets, IntPredicate trained) {
-    int rows = sums.currents().length;
-    double[] errors = new double[sums.squares().length];
+  private static ConditionSums total(List<ConditionSums> parts) {
+    return parts.stream().reduce(ConditionSums::plus).orElseThrow();
+  }
+
+  private static ExplainedVariance explained(List<ConditionSums> parts, NeuronTable targets, IntPredicate trained) {
+    ConditionSums first = parts.getFirst();
+    ConditionSums last = parts.getLast();
+    int rows = first.currents().length;
+    double[] errors = new double[first.squares().length];
     double[] variances = new double[errors.length];
     double[] target = new double[rows];
     for (int neuron = 0; neuron < errors.length; neuron++) {
-      double squareOfSum = 0;
+      double products = 0;
       for (int row = 0; row < rows; row++) {
         target[row] = targets.get(row, neuron);
-        double sum = Math.scalb((double) sums.currents()[row][neuron], -sums.currentExponent()) - sums.trials() * target[row];
-        squareOfSum += sum * sum;
+        products += summedError(first, row, neuron, target[row]) * summedError(last, row, neuron, target[row]);
       }
-      double sumOfSquares = Math.scalb((double) sums.squares()[neuron], -ConditionSums.squareExponent(sums.currentExponent()));
-      errors[neuron] =
-          trained.test(neuron) ? ExplainedVariance.squareWithoutNoise(squareOfSum, sumOfSquares, sums.trials()) / rows : Double.NaN;
+      double sumOfSquares = Math.scalb((double) first.squares()[neuron], -ConditionSums.squareExponent(first.currentExponent()));
+      double error = parts.size() > 1
+          ? products / first.trials() / last.trials()
+          : ExplainedVariance.squareWithoutNoise(products, sumOfSquares, first.trials());
+      errors[neuron] = trained.test(neuron) ? error / rows : Double.NaN;
       double mean = Arrays.stream(target).sum() / rows;
       variances[neuron] = Arrays.stream(target).map(value -> (value - mean) * (value - mean)).sum() / rows;
     }
     return new ExplainedVariance(errors, variances);
+  }
+
+  private static double summedError(ConditionSums sums, int row, int neuron, double target) {
+    return Math.scalb((double) sums.currents()[row][neuron], -sums.currentExponent()) - sums.trials() * target;
   }
 }

@@ -2,16 +2,18 @@ package io.entrain.training.metrics;
 
 import io.entrain.config.RollingWindow;
 import io.entrain.config.SynapticCurrent;
+import io.entrain.engine.linalg.Vectors;
 import io.entrain.engine.simulation.CurrentObserver;
 import io.entrain.engine.simulation.RunningCorrelation;
 import io.entrain.engine.simulation.TrialObserver;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 /**
  * Compares the synaptic currents of a range of neurons with their targets in several trials of one task, which run one after the other.
- * Keeps one number for each neuron and row of the target.
+ * Keeps one number for each neuron and row of the target, or two if the trials have halves.
  */
 public final class ValidationMeter implements TrialObserver {
   private final RollingWindow window;
@@ -27,6 +29,9 @@ public final class ValidationMeter implements TrialObserver {
   private final double[] squares;
   /** For each neuron, sum over the trials of the variance of its averaged current over time. */
   private final double[] variances;
+  /** The {@link #currents} of the first half of the trials, and their number; 0 if all trials are independent. */
+  private double[][] firstHalf = {};
+  private int firstTrials;
 
   public ValidationMeter(RollingWindow window, SynapticCurrent kind, NeuronTable targets, NeuronRange neurons) {
     this.window = window;
@@ -43,6 +48,12 @@ public final class ValidationMeter implements TrialObserver {
   @Override
   public RangeObserver observe(NeuronRange range) {
     return new OfRange(range);
+  }
+
+  /** Says that the trials so far, which may depend on each other, are independent of the further ones. */
+  public void endFirstHalf(int trialCount) {
+    firstHalf = Arrays.stream(currents).map(double[]::clone).toArray(double[][]::new);
+    firstTrials = trialCount;
   }
 
   private final class OfRange extends CurrentObserver {
@@ -107,11 +118,32 @@ public final class ValidationMeter implements TrialObserver {
       ofTargets[i] = ofMean.varianceOfTarget(i) / currents.length;
       double ofSum = ofMean.varianceOfCurrent(i) / currents.length * trialCount * trialCount;
       ofResponses[i] = ExplainedVariance.squareWithoutNoise(ofSum, variances[i], trialCount);
+      if (firstTrials > 0 && counts) {
+        measureInHalves(i, trialCount, errors, ofResponses);
+      }
     }
     return new Validation.Sums(
         CorrelationDistribution.of(singleTrials),
         CorrelationDistribution.of(meanOfTrials),
         ExplainedSum.of(new ExplainedVariance(errors, ofTargets), ofResponses));
+  }
+
+  /** Replaces the error and the variance of a response by products of the means of both halves, in which their noise cancels. */
+  private void measureInHalves(int i, int trialCount, double[] errors, double[] responses) {
+    int rows = currents.length;
+    double[] first = Vectors.of(rows, row -> firstHalf[row][i] / firstTrials);
+    double[] second = Vectors.of(rows, row -> (currents[row][i] - firstHalf[row][i]) / (trialCount - firstTrials));
+    double firstMean = Vectors.mean(first);
+    double secondMean = Vectors.mean(second);
+    double error = 0;
+    double response = 0;
+    for (int row = 0; row < rows; row++) {
+      double target = targets.get(row, neurons.from() + i);
+      error += (first[row] - target) * (second[row] - target);
+      response += (first[row] - firstMean) * (second[row] - secondMean);
+    }
+    errors[i] = error / rows;
+    responses[i] = response / rows;
   }
 
   /** Keep this loop in a separate method. Inside {@link #sums}, it takes the JVM much longer to compile, which slows down training. */

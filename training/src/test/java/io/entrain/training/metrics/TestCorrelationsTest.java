@@ -8,6 +8,7 @@ import io.entrain.engine.linalg.RealArray;
 import io.entrain.engine.simulation.ConditionSums;
 import io.entrain.network.NeuronRange;
 import io.entrain.network.NeuronTable;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ final class TestCorrelationsTest {
     ConditionSums.Builder sums = new ConditionSums.Builder(targets);
     sums.add(currents(2, 1, 4, 3));
     sums.add(currents(0, 3, 2, 5));
-    TestCorrelations correlations = TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty());
+    TestCorrelations correlations = TestCorrelations.of(List.of(sums.build()), targets, _ -> true, Optional.empty());
     assertThat(correlations.singleTrials()[0]).isCloseTo((0.6 + 7 / Math.sqrt(65)) / 2, within(1e-12));
     assertThat(correlations.meanOfTrials()[0]).isCloseTo(1, within(1e-9));
   }
@@ -32,7 +33,7 @@ final class TestCorrelationsTest {
     ConditionSums.Builder sums = new ConditionSums.Builder(targets);
     sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12));
     sums.add(currents(1e-12, 2e-12, 4e-12, 3e-12));
-    TestCorrelations correlations = TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty());
+    TestCorrelations correlations = TestCorrelations.of(List.of(sums.build()), targets, _ -> true, Optional.empty());
     assertThat(correlations.meanOfTrials()[0]).isCloseTo(0.8, within(1e-9));
     assertThat(correlations.explained().orElseThrow().shares()[0]).isCloseTo(1 - 2 / 5.0, within(1e-6));
   }
@@ -44,8 +45,19 @@ final class TestCorrelationsTest {
     ConditionSums.Builder sums = new ConditionSums.Builder(targets);
     sums.add(currents(2, 1, 4, 3));
     sums.add(currents(0, 3, 2, 5));
-    assertThat(TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty()).explained().orElseThrow().errors()[0])
+    assertThat(TestCorrelations.of(List.of(sums.build()), targets, _ -> true, Optional.empty()).explained().orElseThrow().errors()[0])
         .isCloseTo(-1, within(1e-6));
+  }
+
+  /** The noise of each half cancels, and leaves the error of 1 in each row. Taken as independent, the trials would give 1 - 4 / 3. */
+  @Test
+  void shouldNotSubtractNoiseThatAntitheticPairsHaveCancelled() {
+    NeuronTable targets = targets(1);
+    ConditionSums.Builder half = new ConditionSums.Builder(targets);
+    half.add(currents(4, 1, 6, 3));
+    half.add(currents(0, 5, 2, 7));
+    TestCorrelations correlations = TestCorrelations.of(List.of(half.build(), half.build()), targets, _ -> true, Optional.empty());
+    assertThat(correlations.explained().orElseThrow().errors()[0]).isCloseTo(1, within(1e-6));
   }
 
   @Test
@@ -53,7 +65,7 @@ final class TestCorrelationsTest {
     NeuronTable targets = targets(1);
     ConditionSums.Builder sums = new ConditionSums.Builder(targets);
     sums.add(currents(1, 2, 3, 4));
-    assertThat(TestCorrelations.of(sums.build(), targets, _ -> true, Optional.empty()).explained()).isEmpty();
+    assertThat(TestCorrelations.of(List.of(sums.build()), targets, _ -> true, Optional.empty()).explained()).isEmpty();
   }
 
   @Test
@@ -61,8 +73,10 @@ final class TestCorrelationsTest {
     NeuronTable targets = targets(1);
     ConditionSums.Builder sums = new ConditionSums.Builder(targets);
     sums.add(currents(2, 1, 4, 3));
-    assertThat(TestCorrelations.of(sums.build(), targets, neuron -> neuron > 0, Optional.empty()).singleTrials()).containsOnly(Double.NaN);
-    assertThat(TestCorrelations.of(sums.build(), targets, neuron -> neuron > 0, Optional.empty()).meanOfTrials()).containsOnly(Double.NaN);
+    assertThat(TestCorrelations.of(List.of(sums.build()), targets, neuron -> neuron > 0, Optional.empty()).singleTrials())
+        .containsOnly(Double.NaN);
+    assertThat(TestCorrelations.of(List.of(sums.build()), targets, neuron -> neuron > 0, Optional.empty()).meanOfTrials())
+        .containsOnly(Double.NaN);
   }
 
   @Test
