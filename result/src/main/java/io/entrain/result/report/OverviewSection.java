@@ -67,8 +67,8 @@ final class OverviewSection {
     for (int group = 0; group < weights.groups().size(); group++) {
       if (!Double.isNaN(weights.positive()[group][0])) {
         onto.add(weights.groups().get(group));
-        positive.add(Series.numbers(weights.positive()[group]));
-        negative.add(Series.numbers(weights.negative()[group]));
+        Arrays.stream(weights.positive()[group]).mapToObj(Series::unrounded).forEach(positive.addArray()::add);
+        Arrays.stream(weights.negative()[group]).mapToObj(Series::unrounded).forEach(negative.addArray()::add);
       }
     }
     return json;

@@ -96,7 +96,7 @@ final class Series {
 
   /** A number that the page prints. Rounded twice, it could differ from that in the terminal. Null if it is not finite. */
   static @Nullable BigDecimal unrounded(double value) {
-    return Double.isFinite(value) ? BigDecimal.valueOf(value) : null;
+    return Double.isFinite(value) ? BigDecimal.valueOf(value).stripTrailingZeros() : null;
   }
 
   /** Numbers with the digits that a figure needs. */
