@@ -100,7 +100,14 @@ final class NetworkFigures {
       panels.add(quartiles(fit, results.areas(), x, areasPt / HISTOGRAM_PT));
     }
     long below = Arrays.stream(fit).filter(value -> value < lower).count();
-    List<String> remarks = below == 0 ? List.of() : List.of(below + (below == 1 ? " neuron is" : " neurons are") + " below this range");
+    int above = (int) Arrays.stream(fit).filter(value -> value > 1).count();
+    List<String> remarks = new ArrayList<>();
+    if (below > 0) {
+      remarks.add(below + (below == 1 ? " neuron is" : " neurons are") + " below this range");
+    }
+    if (above > 0) {
+      remarks.add("the last bin has " + Words.counted(above, "neuron") + " above 1, by noise");
+    }
     return Figure.of("test-fit", "Fit of each neuron", x.label(), Grid.of(1, (HISTOGRAM_PT + areasPt) / panels.size(), remarks, panels));
   }
 
