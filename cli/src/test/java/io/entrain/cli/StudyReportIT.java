@@ -184,12 +184,12 @@ class StudyReportIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.49, too noisy for an R², (PSTH", "0.5, (PSTH, too noisy for an R²"})
-  void shouldScoreAnExampleUnitOnlyIfItHasEnoughSignal(String ceiling, String shown, String absent)
+  @CsvSource({"0.24, too noisy for an R², (PSTH", "0.25, (PSTH, too noisy for an R²"})
+  void shouldScoreAnExampleUnitOnlyIfItHasEnoughSignal(String share, String shown, String absent)
       throws IOException, InterruptedException {
-    Path table = copyOfStudy("ceiling-" + ceiling).resolve("fold1-seed1/comparison.csv");
-    assertThat(table).content().containsPattern("^([^,]*,){8}ceiling,");
-    Files.writeString(table, Files.readString(table).replaceAll("(?m)^(\\d+,([^,]*,){7})[^,]*", "$1" + ceiling));
+    Path table = copyOfStudy("signal-" + share).resolve("fold1-seed1/comparison.csv");
+    assertThat(table).content().containsPattern(",signal_share\\R");
+    Files.writeString(table, Files.readString(table).replaceAll("(?m)^(\\d+,.*,).*", "$1" + share));
     try (Browser page = report(table.getParent())) {
       assertThat(text(page, "examples")).contains(shown).doesNotContain(absent);
     }

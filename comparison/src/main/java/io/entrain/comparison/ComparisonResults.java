@@ -55,7 +55,7 @@ public record ComparisonResults(
         all.byNetwork().length, i -> isTrained(neurons.textOr(NeuronRole.COLUMN, i, NeuronRole.TRAINED)) ? Double.NaN : all.byNetwork()[i]);
     Comparison unscored = new Comparison(
         comparison.model(), comparison.recorded(), comparison.correlation(), comparison.ceiling(), comparison.bitsPerSpike(),
-        new NeuronVariances(all.explainable(), byNetwork, all.byMean(), all.byBaseline()), Double.NaN);
+        new NeuronVariances(all.total(), all.explainable(), byNetwork, all.byMean(), all.byBaseline()), Double.NaN);
     return new ComparisonResults(
         unscored, shares.stream().map(share -> isTrained(share.neurons()) ? withoutScore(share) : share).toList(),
         areas.stream().map(ComparisonResults::withoutScore).toList(), sessions.stream().map(ComparisonResults::withoutScore).toList(),

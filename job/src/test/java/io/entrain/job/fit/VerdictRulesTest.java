@@ -39,7 +39,7 @@ class VerdictRulesTest {
   /** What the network and the mean of the fitted trials explain of each neuron. */
   private static Comparison comparison(double[] byNetwork, double byMean, double spread) {
     return new Comparison(
-        statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0), all(byMean)), spread);
+        statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), byNetwork, all(0), all(byMean)), spread);
   }
 
   /** The PSTH baseline is poor in all cases, and must not count. */
@@ -145,7 +145,7 @@ class VerdictRulesTest {
     FitVerdict verdict = VerdictRules.of(
         judged(new Share(0.5, 0.02), new Share(0.75, 0.05), 0.95),
         new Comparison(
-            statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), byNetwork, all(0), all(0.96)), 0.03),
+            statistics(1), statistics(1), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), byNetwork, all(0), all(0.96)), 0.03),
         true, TILED, false, Optional.empty());
     assertThat(verdict.limit()).isEqualTo(Limit.NEURONS);
     assertThat(verdict.text()).contains("neuron 7");
@@ -154,7 +154,7 @@ class VerdictRulesTest {
   @Test
   void shouldSayThatTrialsOfTheNetworkVaryTooLittle() {
     Comparison tooRegular = new Comparison(
-        statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(0), all(1)), 0);
+        statistics(0.95), statistics(1.54), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1), all(0), all(1)), 0);
     assertThat(CompareJob.variability(tooRegular).orElseThrow().message()).contains("0.95 instead of 1.54", "of whole trials");
     assertThat(CompareJob.variability(comparison(all(1), 1, 0))).isEmpty();
   }
@@ -162,7 +162,7 @@ class VerdictRulesTest {
   @Test
   void shouldSayThatWholeTrialsOfTheNetworkVaryTooMuch() {
     Comparison tooVariable = new Comparison(
-        statistics(4.37), statistics(1.35), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(0), all(1)), 0);
+        statistics(4.37), statistics(1.35), all(0), all(0), all(0), new NeuronVariances(all(1), all(1), all(1), all(0), all(1)), 0);
     assertThat(CompareJob.variability(tooVariable).orElseThrow().message()).contains("vary more", "4.37 instead of 1.35");
   }
 

@@ -91,7 +91,7 @@ final class ResponsesSection {
         .put("peak", IntStream.range(0, columns).filter(column -> training[preferred][column] == scale.getMax()).findFirst().orElse(0))
         .put("reliability", Series.number(reliabilities[neuron])).put("highest", Series.number(highest))
         .put("low", Series.number(scale.getMin())).put("high", Series.number(scale.getMax())).put("label", labels.of(neuron, ""));
-    for (String column : List.of(TestResults.AREA, "correlation", "ceiling", "explained", "psth_explained")) {
+    for (String column : List.of(TestResults.AREA, "correlation", "ceiling", "signal_share", "explained", "psth_explained")) {
       json.put(column, scores.textOr(column, neuron, ""));
     }
     for (int task = 0; task < tasks; task++) {

@@ -99,11 +99,12 @@ public final class ComparisonTables {
     CsvTable table =
         new CsvTable(
             "neuron", "model_hz", "recorded_hz", "model_cv", "recorded_cv", "model_fano", "recorded_fano", "correlation", "ceiling",
-            "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained", "scored_trials");
+            "bits_per_spike", "explained", "excitation", "inhibition", "id", "area", "psth_explained", "scored_trials", "signal_share");
     SpikeStatistics model = comparison.model();
     SpikeStatistics recorded = comparison.recorded();
     double[] explained = comparison.explained();
     double[] byMean = comparison.variances().sharesOfMean();
+    double[] ofSignal = comparison.variances().sharesOfSignal();
     for (int neuron = 0; neuron < comparison.correlation().length; neuron++) {
       table.add(
           RecordedUnits.numberOf(results.neurons(), neuron), model.ratesHz()[neuron], recorded.ratesHz()[neuron],
@@ -111,7 +112,7 @@ public final class ComparisonTables {
           model.fano()[neuron], recorded.fano()[neuron], comparison.correlation()[neuron], comparison.ceiling()[neuron],
           comparison.bitsPerSpike()[neuron], explained[neuron], balance.excitation()[neuron], balance.inhibition()[neuron],
           results.neurons().textOr(TestResults.ID, neuron, ""), results.neurons().textOr(TestResults.AREA, neuron, ""), byMean[neuron],
-          results.scoredTrials());
+          results.scoredTrials(), ofSignal[neuron]);
     }
     return table;
   }

@@ -2,9 +2,9 @@
 /* How good a fit is, and where it is poor: the population in held-out trials, the scores of its parts, and example neurons. */
 
 const MAX_BARS = 9;
-// Below this noise ceiling, less than a quarter of the variance is signal. The R² of one unit then divides by almost nothing.
-const MIN_CEILING = .5;
-const hasSignal = unit => Number(unit.ceiling) >= MIN_CEILING;
+// With a smaller share of signal, the R² of one unit divides by almost nothing. A stored comparison may have only the mean noise ceiling.
+const MIN_SIGNAL = .25;
+const hasSignal = unit => Number(unit.signal_share || unit.ceiling ** 2) >= MIN_SIGNAL;
 const unitName = ({ neuron, label, area }) => (label ? `unit ${label}` : `neuron ${neuron}`) + (area ? ` (${area})` : "");
 
 /** The scores that lie furthest below their baselines. Each of `rows` has a name, and `network`, `error` and `baseline` in per cent. */
@@ -116,7 +116,7 @@ const Examples = () => {
   return html`<section id="examples"><h2>Example units</h2>
     <p class="soft caption">Good, median and poor are ranks of the held-out correlation r among ${counted(ranked.length, responses.reliable ? "reliable unit" : "unreliable unit")} with a score,
       without the best and the worst tenth. The scores cover all conditions${withoutStimulation()}, in the bins of the main score. The noise-corrected R² of one unit is uncertain, and can exceed 100 %.
-      It is left out if the noise ceiling of the unit is below ${MIN_CEILING}.</p>
+      It is left out if less than ${percent(MIN_SIGNAL)} of the unit's variance is signal.</p>
     <div class="bar"><${ConditionChoice} task=${task} choose=${setTask} />
       <label>Unit <select value=${chosen} onChange=${({ target }) => setChosen(target.value)}><option value="">the examples</option>
         ${listed.map(unit => html`<option value=${unit.neuron}>${unitName(unit)}</option>`)}</select></label>
