@@ -21,17 +21,21 @@ import io.entrain.network.SynapseTable;
 import io.entrain.request.FitRequest;
 import io.entrain.request.FitSpec;
 import io.entrain.request.TestRequest;
+import io.entrain.training.LearningCurveFile;
 import io.entrain.training.experiment.Experiment;
 import io.entrain.training.experiment.ExperimentDirectory;
 import io.entrain.training.experiment.TransferFunctions;
+import io.entrain.training.metrics.TestResultsFile;
 import io.entrain.training.plugin.PluginLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +118,26 @@ class FittedSpikesIT {
     assertThat(correlationInPairs(simulated)).isLessThan(-0.4);
     assertThat(correlationInPairs(requested)).isCloseTo(0, within(0.25));
     assertThat(requested.antithetic()).isFalse();
+  }
+
+  /** The mean response is weak beside a shared fluctuation, which the couplings pass on, and which cancels in each pair of trials. */
+  @Test
+  @Tag("slow")
+  void shouldNotSubtractNoiseThatAntitheticPairsHaveCancelled() throws IOException {
+    SplittableRandom random = new SplittableRandom(2);
+    boolean[] high = new boolean[1];
+    fit(8, 150, 500, (unit, ms, tracesHz) -> {
+      high[0] ^= unit == 0 && random.nextDouble() < 1 / 200.0;
+      return (high[0] ? 30 : 5) + 3 * Math.sin(Math.PI * ms / 250) + 0.3 * tracesHz[unit ^ 1];
+    }, "max_pilot_trials=200,max_test_trials=200");
+
+    Path network = folder.resolve("network");
+    double scored = TestResultsFile.read(network.resolve(TestResultsFile.NAME)).correlations().getFirst().explainedShare();
+    double validated = Objects.requireNonNull(LearningCurveFile.read(network).getLast().validation()).explained().mean();
+    double independent = TestJob.run(TestRequest.of(network, 2000), JobContext.local(1, JobListener.NONE)).results().correlations()
+        .getFirst().explainedShare();
+    assertThat(scored).isCloseTo(independent, within(0.01));
+    assertThat(validated).isCloseTo(independent, within(0.1));
   }
 
   /** The correlation between the spike counts of the trials that are antithetic pairs in the score of a fit. */
