@@ -91,7 +91,7 @@ final class ResultsCommandIT {
         assertThat(WeightsId.read(file)).as(name).isEqualTo(inputs.weights());
       }
     }
-    assertThat(Files.readAllLines(network.resolve("comparison.csv")).getLast()).endsWith(",held out");
+    assertThat(Files.readAllLines(network.resolve("comparison.csv")).getLast().split(",")[16]).isEqualTo("held out");
   }
 
   @Test
